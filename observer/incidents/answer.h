@@ -8,6 +8,8 @@
 Orrery__Why *answer_new(void);
 /* Takes ownership of the sentence. */
 void answer_add_note(Orrery__Why *why, char *sentence);
+/* Sets the direct answer that precedes the turns. Call this at most once. */
+void answer_set_lead(Orrery__Why *why, const char *sentence);
 /* Inserts a turn in the order of the events. */
 void answer_add_turn(Orrery__Why *why, struct event_ref event, const char *head, const char *detail,
                      const char *mark);

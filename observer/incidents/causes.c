@@ -14,8 +14,9 @@ static const double sufficient_share = 0.9;
 static const double typical_wait_ns = 1e9;
 /* A timeout would have been safe if it exceeds the estimated wait by this factor. */
 static const double safety_factor = 1.25;
-/* On a lossy link, that estimate covers all but this share of the waits. */
-static const double unlucky_share = 0.05;
+/* On a lossy link, a longer timeout would have been safe if it leaves at most this share of the
+ * failures. */
+static const double unlucky_share = 0.3;
 
 /* The part that one period played in the silence of one peer. */
 struct charge {
@@ -76,6 +77,15 @@ struct causes causes_of_action(const struct incident *x)
     if (x)
         add_cause(&set, (struct cause){.event = x->root.ordinal, .incident = x->id});
     return set;
+}
+
+struct causes causes_of_skew(const struct tracker *t, uint32_t node, bool ahead, uint64_t ns)
+{
+    if (!set_has(t->all, node))
+        return (struct causes){0};
+    const struct tracked_node *n = &t->nodes[node];
+    bool fits = n->clock.from_ns <= ns && n->clock_was_ahead == ahead;
+    return causes_of_action(fits ? incident_get(t, n->clock.fault) : NULL);
 }
 
 bool causes_contain(const struct causes *set, uint32_t incident)
@@ -171,9 +181,13 @@ struct incident *causes_newest(const struct tracker *t, struct causes set)
 
 /* --- shares --- */
 
+/* A short wait can end before TCP retransmits, so a message that is overdue by then counts too. */
 static bool lost_a_message(const struct period *loss, const struct wait *w)
 {
-    return loss->witnessed_ns >= w->since_ns || (loss->due_ns && loss->due_ns <= w->until_ns);
+    double grace_ns =
+        fmin(1e6 * RETRANSMISSION_MS, significant_share * (double)(w->until_ns - w->since_ns));
+    return loss->witnessed_ns >= w->since_ns ||
+           (loss->due_ns && loss->due_ns + (uint64_t)grace_ns < w->until_ns);
 }
 
 static double share_of_wait(const struct tracker *t, const struct period *p, const struct wait *w)
@@ -194,6 +208,10 @@ static double share_of_wait(const struct tracker *t, const struct period *p, con
         return covered;
     case LINK_HOLDS:
         return p->witnessed_ns || unseen || instant ? covered : 0;
+    case LINK_LOSES_TYPES:
+        return p->witnessed_ns >= w->since_ns || unseen ? p->size * covered : 0;
+    case LINK_DELAYS_TYPES:
+        return p->witnessed_ns >= w->since_ns || unseen ? fmin(covered, p->size / wait_ns) : 0;
     case LINK_LOSES:
         return p->size >= significant_share || lost_a_message(p, w) ? fmin(p->size, 1) * covered
                                                                     : 0;
@@ -357,21 +375,22 @@ static struct causes select_necessary(struct charges list, node_set waiters, con
 
 /* --- the settings that govern a wait --- */
 
-/* Estimates how long the faults of one link or node have held up a message. */
+/* Estimates how long the faults of one link or node have held up a message, apart from packet loss.
+ * Raises `*loss` to the link's loss rate. */
 static double delay_at(const struct tracker *t, const struct wait *w, uint32_t from, uint32_t to,
-                       double resend_ns)
+                       double *loss)
 {
     const struct periods *place = ledger_periods(t, from, to);
     double ns = from == to ? 0 : (double)timeline_info(t->timeline)->base_latency_ns;
     for (const struct period *p = place->all; p < place->all + place->n; p++) {
         if (share_of_wait(t, p, w) <= 0)
             continue;
-        if (p->kind == LINK_DELAYS || p->kind == DISK_IS_SLOW)
+        if (p->kind == LINK_DELAYS || p->kind == LINK_DELAYS_TYPES || p->kind == DISK_IS_SLOW)
             ns += p->size;
         else if (p->kind == LINK_JITTERS)
             ns += 2 * p->size;
-        else if (p->kind == LINK_LOSES && p->size < 1)
-            ns += resend_ns * ceil(log(unlucky_share) / log(p->size));
+        else if ((p->kind == LINK_LOSES || p->kind == LINK_LOSES_TYPES) && p->size < 1)
+            *loss = fmax(*loss, p->size);
         else
             return HUGE_VAL;
     }
@@ -384,15 +403,21 @@ static double delay_of_wait(const struct tracker *t, const struct wait *w, doubl
     double delays[NODE_SET_SIZE];
     size_t n = 0;
     FOR_NODES (peer, w->peers) {
-        double ns = delay_at(t, w, w->waiter, w->waiter, resend_ns);
+        double loss = 0, ns = delay_at(t, w, w->waiter, w->waiter, &loss);
         if (peer != w->waiter)
-            ns += delay_at(t, w, peer, peer, resend_ns) +
-                  delay_at(t, w, peer, w->waiter, resend_ns) +
-                  (w->one_way ? 0 : delay_at(t, w, w->waiter, peer, resend_ns));
-        delays[n++] = w->two_rounds ? 2 * ns : ns;
+            ns += delay_at(t, w, peer, peer, &loss) + delay_at(t, w, peer, w->waiter, &loss) +
+                  (w->one_way ? 0 : delay_at(t, w, w->waiter, peer, &loss));
+        double resends = loss > 0 ? ceil(log(unlucky_share) / log(loss)) : 0;
+        delays[n++] = (w->two_rounds ? 2 * ns : ns) + resends * resend_ns;
     }
     qsort(delays, n, sizeof *delays, compare_descending);
     return w->spare < n ? delays[w->spare] : HUGE_VAL;
+}
+
+double wait_estimate_ns(const struct tracker *t, struct wait wait)
+{
+    wait.until_ns = wait.until_ns ? wait.until_ns : t->now.ns;
+    return delay_of_wait(t, &wait, 1e6 * RETRANSMISSION_MS);
 }
 
 struct causes causes_of_timing(const struct tracker *t, struct wait wait)

@@ -57,6 +57,8 @@ struct causes causes_of_each_wait(const struct tracker *t, struct wait wait);
 struct causes causes_of_lost_majority(const struct tracker *t, struct wait wait);
 /* Returns only the changed settings among the causes of the wait. */
 struct causes causes_of_timing(const struct tracker *t, struct wait wait);
+/* Estimates how long the wait would have taken without a timeout. The result may be infinite. */
+double wait_estimate_ns(const struct tracker *t, struct wait wait);
 #define WAIT(node, awaited, ...)                                                                   \
     ((struct wait){.waiter = (node), .peers = (awaited), .since_ns = __VA_ARGS__})
 
@@ -67,6 +69,11 @@ struct causes causes_of_action(const struct incident *x);
  * holds the values that would have avoided the outcome. */
 struct causes causes_of_setting(const struct tracker *t, uint32_t node, const char *key,
                                 uint64_t least, uint64_t most);
+/* For an outcome that grows with a setting: half of its value would have avoided most of it. */
+struct causes causes_of_increase(const struct tracker *t, uint32_t node, const char *key);
+/* Returns the latest fault of the node's clock, if it had begun by `ns` and may have moved the
+ * clock in this direction. */
+struct causes causes_of_skew(const struct tracker *t, uint32_t node, bool ahead, uint64_t ns);
 /* Returns what is still in effect of the fault or change of settings `x`. */
 struct causes causes_remaining_of(const struct tracker *t, const struct incident *x);
 void causes_merge(struct causes *into, struct causes more);

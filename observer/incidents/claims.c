@@ -71,8 +71,9 @@ static struct phrase find_degradation(const struct tracker *t)
         FOR_NODES (to, tracker_reachable(t, from)) {
             const struct tracked_link *l = &t->links[from][to];
             if (causes_delay(t, &l->degraded))
-                return phrase_of("%s", l->holds   ? "some messages are being held back"
-                                       : l->loses ? "the network is losing packets"
+                return phrase_of("%s", l->holds     ? "some messages are being held back"
+                                       : l->filters ? "some message types have a fault"
+                                       : l->loses   ? "the network is losing packets"
                                        : l->degraded.active
                                            ? "some messages are delayed"
                                            : "delayed messages may still be on their way");
@@ -208,7 +209,7 @@ static bool state_evidence(const struct tracker *t, struct outlook *o, const str
 
 /* How the faults in effect can let one request succeed and the next one fail. */
 struct risks {
-    bool growing; /* A throttled link builds up a queue, and a faulty disk may not be in use yet. */
+    bool growing; /* A queue builds up, or a faulty disk or message type is not in use yet. */
     bool uneven;  /* Requests take different times, so a failure may recur through any node. */
     bool lucky;   /* A message may escape a fault that stops most of the others. */
 };
@@ -223,7 +224,7 @@ static struct risks find_risks(const struct tracker *t)
             const struct tracked_link *l = &t->links[from][to];
             if (!causes_delay(t, &l->degraded))
                 continue;
-            r.growing |= l->throttles;
+            r.growing |= l->throttles || l->filters;
             r.uneven |= l->loses || l->jitter_ns || l->reorders;
             /* A reordered packet skips the link's delay. */
             r.lucky |= l->loses_most || l->holds || l->reorders;

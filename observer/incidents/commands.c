@@ -59,6 +59,11 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
     x->verb = VERB(DISK);
     if (repairs || disk->full)
         step_say(x->steps, "%s %s the %s.", actor, repairs ? "repaired" : "filled", disks.text);
+    else if (disk->corrupt)
+        step_say(x->steps,
+                 "%s corrupted a stored record on the %s. A node verifies its records only when it "
+                 "starts.",
+                 actor, disks.text);
     else if (fails)
         step_say(x->steps, "%s made %s fail on the %s.", actor, disk->eio ? "writes" : "syncs",
                  disks.text);
@@ -124,10 +129,12 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
         changes |= t->nodes[node].clock.active;
         faults_clock(&t->faults, node, clock);
         const Orrery__ClockFault *now = &t->faults.clocks[node - 1];
-        if (!repairs)
+        if (!repairs) {
             outage_begin(t, &t->nodes[node].clock, x);
-        else if (!now->skew_ns && !(fabs(now->drift_ppm) > 0))
+            t->nodes[node].clock_was_ahead = now->skew_ns ? now->skew_ns > 0 : now->drift_ppm > 0;
+        } else if (!now->skew_ns && !(fabs(now->drift_ppm) > 0)) {
             outage_end(t, &t->nodes[node].clock, x);
+        }
     }
     if (changes)
         action_set_latest_and_notify(t, x);

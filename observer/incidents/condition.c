@@ -41,7 +41,7 @@ static struct problem problem_of(const struct outcome *o)
 /* A node does not report a silence again when another fault takes over from the first one. */
 static void update_causes(const struct tracker *t, struct problem *p)
 {
-    if (causes_in_effect(t, &p->causes))
+    if (p->type->self_evident || causes_in_effect(t, &p->causes))
         return;
     p->standing = p->causes.n ? CAUSE_REPAIRED : CAUSES_UNKNOWN;
     if (p->type->nature != OUTCOME_SILENCE)
@@ -88,7 +88,7 @@ static void add_problem(struct condition *c, const struct problem *next)
             p->subjects |= next->subjects;
         else if (alike && !p->subjects)
             p->nodes |= next->nodes;
-        if (p->type == next->type || !next->causes.n ||
+        if (p->type == next->type || (!next->causes.n && !next->type->self_evident) ||
             next->type->severity == SEVERITY_OF(NOTICED))
             return;
     }
@@ -172,6 +172,18 @@ static bool still_matters(const struct tracker *t, const struct outcome *o,
            !causes_repaired(t, &o->causes);
 }
 
+/* An incident's steps tell the first of several such reports, so the summary names the same nodes.
+ */
+static void name_first_reporter(const struct tracker *t, size_t age, struct problem *p)
+{
+    for (const struct outcome *o; (o = outcome_past(t, age)); age++)
+        if (o->type == p->type && causes_cover(&o->causes, &p->causes) &&
+            causes_cover(&p->causes, &o->causes)) {
+            p->nodes = o->nodes;
+            p->subjects = problem_of(o).subjects;
+        }
+}
+
 bool condition_find_closed(const struct tracker *t, uint32_t node, const struct incident *undone,
                            struct problem *into)
 {
@@ -181,6 +193,8 @@ bool condition_find_closed(const struct tracker *t, uint32_t node, const struct 
             continue;
         *into = problem_of(o);
         into->closed = true;
+        if (!node)
+            name_first_reporter(t, age, into);
         if (involves(t, into, node))
             return true;
     }
@@ -217,9 +231,10 @@ static void expand_text(const struct tracker *t, const struct problem *p, struct
     buf_printf(into, "%s", at);
 }
 
-/* The stopped nodes among the causes. Index 1 holds those whose fault is still in effect. */
+/* The stopped nodes among the causes. */
 struct stopped_nodes {
-    node_set down[2], paused[2];
+    node_set down, paused;
+    bool returned;   /* One of them runs again, so all are described in the past tense. */
     node_set exited; /* These nodes shut down after a disk error. */
 };
 
@@ -239,8 +254,8 @@ static struct clause describe_cause(const struct tracker *t, const struct cause 
         if (x && x->verb == VERB(DISK))
             stopped->exited |= node_bit(node);
         else
-            (p->kind == NODE_IS_DOWN ? stopped->down : stopped->paused)[!p->repair] |=
-                node_bit(node);
+            *(p->kind == NODE_IS_DOWN ? &stopped->down : &stopped->paused) |= node_bit(node);
+        stopped->returned |= p->repair != 0;
     }
     struct clause text = clause_of("%s", listed ? ""
                                          : x    ? x->action.text
@@ -257,9 +272,10 @@ static struct clause describe_stop(const struct tracker *t, node_set nodes, bool
                      lasts ? agree(nodes, "is", "are") : agree(nodes, "was", "were"), state);
 }
 
-void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into)
+static void describe_causes(const struct tracker *t, const struct causes *set, bool past,
+                            struct buf *into)
 {
-    enum { EXTRA_CLAUSES = 6 };
+    enum { EXTRA_CLAUSES = 4 };
     struct clause clauses[CAUSES_MAX + EXTRA_CLAUSES];
     struct stopped_nodes stopped = {0};
     size_t n = 0;
@@ -269,16 +285,25 @@ void causes_describe(const struct tracker *t, const struct causes *set, struct b
     }
     if (stopped.exited)
         clauses[n++] = clause_of("%s shut down after a disk error", NAMES(t, stopped.exited));
-    for (size_t lasts = 0; lasts < 2; lasts++) {
-        if (stopped.down[lasts])
-            clauses[n++] = describe_stop(t, stopped.down[lasts], lasts, "down");
-        if (stopped.paused[lasts])
-            clauses[n++] = describe_stop(t, stopped.paused[lasts], lasts, "paused");
-    }
+    bool lasts = !past && !stopped.returned;
+    if (stopped.down)
+        clauses[n++] = describe_stop(t, stopped.down, lasts, "down");
+    if (stopped.paused)
+        clauses[n++] = describe_stop(t, stopped.paused, lasts, "paused");
     if (set->incomplete)
         clauses[n++] = clause_of("others are not listed");
     for (size_t i = 0; i < n; i++)
         buf_printf(into, "%s%s", i == 0 ? "" : i + 1 == n ? ", and " : ", ", clauses[i].text);
+}
+
+void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into)
+{
+    describe_causes(t, set, false, into);
+}
+
+void causes_describe_past(const struct tracker *t, const struct causes *set, struct buf *into)
+{
+    describe_causes(t, set, true, into);
 }
 
 /* Returns a sentence that says that the causes are gone, or an empty one. */
@@ -311,6 +336,8 @@ char *problem_describe(const struct tracker *t, const struct problem *p)
         buf_printf(&text, ", because ");
         causes_describe(t, &p->causes, &text);
         buf_printf(&text, ".%s", describe_repair(t, &p->causes));
+    } else if (p->type->self_evident) {
+        buf_printf(&text, ".");
     } else {
         buf_printf(&text, ". %s.",
                    t->settings_changed

@@ -39,5 +39,7 @@ struct causes condition_causes(const struct condition *c, Orrery__OpenOutcome__S
 char *problem_describe(const struct tracker *t, const struct problem *p);
 /* Appends clauses such as "n1 was isolated, and n2 is down". */
 void causes_describe(const struct tracker *t, const struct causes *set, struct buf *into);
+/* Likewise, but entirely in the past tense. */
+void causes_describe_past(const struct tracker *t, const struct causes *set, struct buf *into);
 
 #endif

@@ -87,6 +87,9 @@ static void faults_of_wait(const void *tracker, const struct why_wait *w, struct
         t, WAIT(w->waiter, peers, w->since_ns, .until_ns = w->until_ns, .one_way = w->one_way,
                 .no_sync = w->one_way, .endless = dropped || !w->peer));
     list_faults(&set, into);
+    if (dropped && !set.n &&
+        wire_number(e.head.payload, DROP_REASON) == ORRERY__DROP_REASON__DROP_CUT)
+        fault_of_lost_message(t, w, into); /* Only the message's type was blocked. */
 }
 
 /* Returns the event that ended the last of the wait's causes. */
@@ -132,6 +135,11 @@ void answer_add_note(Orrery__Why *why, char *sentence)
     CHECK(notes);
     notes[why->n_notes++] = sentence;
     why->notes = notes;
+}
+
+void answer_set_lead(Orrery__Why *why, const char *sentence)
+{
+    why->lead = must_copy(sentence);
 }
 
 void answer_add_turn(Orrery__Why *why, struct event_ref event, const char *head, const char *detail,

@@ -1,5 +1,7 @@
 #include "incidents/harms.h"
 
+#include "base/must.h"
+
 uint64_t request_sent_ns(const struct tracker *t)
 {
     const struct tracked_node *n = &t->nodes[t->now.node];
@@ -65,8 +67,42 @@ struct incident *report_missed_write(struct tracker *t, uint32_t key, uint32_t w
     return causes_newest(t, causes);
 }
 
+void blame_loss(struct tracker *t, struct incident *x, struct causes causes)
+{
+    if (t->hides_bug || !causes.n)
+        return;
+    for (uint32_t i = 0; i < causes.n; i++) {
+        struct incident *cause = incident_get(t, causes.all[i].incident);
+        if (cause && !cause->caused_loss)
+            cause->caused_loss = cause->changed = true;
+    }
+    if (!x)
+        return;
+    if (!x->loss_causes)
+        x->loss_causes = must_alloc(1, sizeof *x->loss_causes);
+    causes_merge(x->loss_causes, causes);
+}
+
+/* An older write wins only if it has a later timestamp. A clock that runs ahead also advances the
+ * hybrid logical clocks of its peers. */
+static struct causes causes_of_overwrite(const struct tracker *t, const struct overwrite *lost)
+{
+    struct causes causes = {0};
+    if (lost->winner_is_older) {
+        causes = causes_of_skew(t, lost->winner, true, lost->written_ns);
+        causes_merge(&causes, causes_of_skew(t, lost->writer, false, lost->written_ns));
+        node_set others = causes.n ? 0 : t->members & ~node_bit(lost->writer);
+        FOR_NODES (node, others)
+            causes_merge(&causes, causes_of_skew(t, node, true, lost->written_ns));
+    }
+    causes_merge(&causes, causes_of_wait(t, WAIT(lost->writer, node_bit(lost->winner),
+                                                 lost->written_ns, .until_ns = lost->written_ns)));
+    return causes;
+}
+
 static void describe_overwrite(struct tracker *t, struct incident *x, const struct overwrite *lost)
 {
+    blame_loss(t, x, causes_of_overwrite(t, lost));
     if (!x)
         return;
     struct incident_step *s =

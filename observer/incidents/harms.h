@@ -25,6 +25,10 @@ void close_stale_read(struct tracker *t, uint32_t key);
 struct incident *report_missed_write(struct tracker *t, uint32_t key, uint32_t writer,
                                      uint64_t written_ns);
 
+/* Records the faults and settings without which the data that `x` reports as lost would have
+ * survived. `x` may be NULL. */
+void blame_loss(struct tracker *t, struct incident *x, struct causes causes);
+
 struct overwrite {
     const char *key, *value; /* The acknowledged write that was lost. */
     uint32_t incident, writer;

@@ -61,6 +61,7 @@ void label_copy(char into[INCIDENT_LABEL_SIZE], const char *text)
 
 void incident_free(struct incident *x)
 {
+    free(x->loss_causes);
     buf_free(&x->packed);
     buf_free(&x->account);
     free(x);

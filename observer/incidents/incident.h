@@ -31,6 +31,7 @@ enum {
     INCIDENT_CLIENT_LANE = 65536,
 };
 
+struct causes;
 struct tracker;
 
 /* A reference to an event. The ordinal is 0 if there is none. */
@@ -132,7 +133,9 @@ struct incident {
     bool blocked_before; /* Some work was already blocked when this incident began. */
     bool delays;         /* The fault makes links slow or lossy. */
     bool loses_packets;
-    bool caused_failure; /* It has been a cause of failed or blocked work. */
+    bool caused_failure;        /* It has been a cause of failed or blocked work. */
+    bool caused_loss;           /* It has been a cause of a loss that any incident describes. */
+    struct causes *loss_causes; /* The causes of the loss that this incident describes, or NULL. */
     /* True once the headline describes the incident's outcome instead of its cause. */
     bool has_result;
     /* If true, the generic steps about the network are omitted, because the protocol's narrator

@@ -19,7 +19,7 @@ static inline node_set exposed_nodes(const struct tracker *t)
 
 static inline bool disk_fails(const Orrery__DiskFault *disk)
 {
-    return disk->full || disk->eio || disk->sync_fails;
+    return disk->full || disk->eio || disk->sync_fails || disk->corrupt;
 }
 
 /* Returns a sentence about what could not be examined for this event, or an empty one. */
@@ -135,9 +135,14 @@ void requests_on_disconnect(struct tracker *t, const struct entry *e);
 void requests_fail_pending(struct tracker *t, uint32_t node);
 void requests_receive_request(struct tracker *t, const struct entry *e);
 
-/* The function below is defined in losses.c. */
+/* The functions below are defined in losses.c. */
 struct check;
 void losses_report(struct tracker *t, struct check *check);
+/* Returns the incident of the newest loss, or NULL. An action's account is preferred to that of a
+ * single request, because it has the total. */
+const struct incident *losses_find_newest(const struct tracker *t);
+/* Appends a sentence that names the causes of the loss in `x`, if any are known. */
+void losses_describe_causes(const struct tracker *t, const struct incident *x, struct buf *into);
 
 /* The functions below are defined in violations.c. */
 struct violations *violations_new(bool bounded);

@@ -106,12 +106,39 @@ static void witness(const struct tracker *t, struct period *p)
         p->witnessed_ns = t->now.ns;
 }
 
+/* Returns how long a message takes on this link unless it is lost. */
+static uint64_t transit_ns(const struct tracker *t, uint32_t from, uint32_t to)
+{
+    const struct tracked_link *l = &t->links[from][to];
+    return timeline_info(t->timeline)->base_latency_ns + l->delay_ns + 2 * l->jitter_ns;
+}
+
+static void witness_typed_send(struct tracker *t, const struct entry *e, uint32_t to)
+{
+    struct period *loss = find_active(t, e->node, to, LINK_LOSES_TYPES);
+    struct period *delay = find_active(t, e->node, to, LINK_DELAYS_TYPES);
+    const struct schema_type *type = loss || delay ? timeline_message_type(t->timeline, e) : NULL;
+    char room[SCHEMA_LABEL_SIZE];
+    const char *name =
+        type ? schema_label(type, wire_bytes(e->head.payload, SEND_BODY), room) : NULL;
+    if (!name || !*name)
+        return;
+    Orrery__LinkFault fault = faults_of_types(&t->faults, e->node, to, name);
+    if (loss && fault.loss > 0)
+        loss->witnessed_ns = t->now.ns + transit_ns(t, e->node, to);
+    if (delay && fault.delay_ns)
+        delay->witnessed_ns = t->now.ns + transit_ns(t, e->node, to) + fault.delay_ns;
+}
+
 static void witness_send(struct tracker *t, const struct entry *e, uint32_t to)
 {
     struct period *loss = find_active(t, e->node, to, LINK_LOSES);
     struct period *throttle = find_active(t, e->node, to, LINK_THROTTLES);
-    if (loss && !loss->due_ns)
-        loss->due_ns = t->now.ns + t->links[e->node][to].delay_ns + MILLISECONDS(RETRANSMISSION_MS);
+    witness_typed_send(t, e, to);
+    if (loss) {
+        loss->sent = t->now;
+        loss->due_ns = loss->due_ns ? loss->due_ns : t->now.ns + transit_ns(t, e->node, to);
+    }
     if (!throttle)
         return;
     double bytes = (double)(uint32_t)wire_number(e->head.payload, SEND_SIZE) + HEADER_BYTES;
@@ -126,9 +153,18 @@ static void witness_receive(struct tracker *t, const struct entry *e)
     struct period *loss = find_active(t, e->head.peer, e->node, LINK_LOSES);
     if (!loss || !loss->due_ns)
         return;
-    if (loss->due_ns <= t->now.ns)
+    if (loss->due_ns + MILLISECONDS(RETRANSMISSION_MS) / 2 <= t->now.ns)
         witness(t, loss);
-    loss->due_ns = 0;
+    loss->due_ns =
+        e->cause < loss->sent.ordinal ? loss->sent.ns + transit_ns(t, e->head.peer, e->node) : 0;
+}
+
+/* A lost datagram is missed only when it should have arrived. */
+static void witness_drop(struct tracker *t, uint32_t from, uint32_t to)
+{
+    struct period *loss = find_active(t, from, to, LINK_LOSES);
+    if (loss)
+        loss->witnessed_ns = t->now.ns + transit_ns(t, from, to);
 }
 
 void ledger_witness(struct tracker *t, const struct entry *e)
@@ -142,7 +178,7 @@ void ledger_witness(struct tracker *t, const struct entry *e)
         witness_receive(t, e);
     } else if (e->head.body == BODY(DROP) &&
                wire_number(payload, DROP_REASON) == ORRERY__DROP_REASON__DROP_LOSS) {
-        witness(t, find_active(t, e->head.peer, wire_number(payload, DROP_TO), LINK_LOSES));
+        witness_drop(t, e->head.peer, (uint32_t)wire_number(payload, DROP_TO));
     } else if (e->head.body == BODY(HELD)) {
         witness(t, find_active(t, e->node, wire_number(payload, HELD_TO), LINK_HOLDS));
     } else if (e->head.body == BODY(APPEND) || e->head.body == BODY(DURABLE)) {

@@ -10,8 +10,10 @@ enum impairment {
     NODE_IS_PAUSED,
     LINK_IS_CUT,
     LINK_HOLDS,
+    LINK_LOSES_TYPES, /* This fault and LINK_DELAYS_TYPES affect only some message types. */
     LINK_LOSES,
     LINK_DELAYS,
+    LINK_DELAYS_TYPES,
     LINK_JITTERS,
     LINK_THROTTLES,
     DISK_IS_SLOW,
@@ -28,10 +30,11 @@ struct period {
     uint64_t fault, repair;  /* The events that began and ended the period. */
     uint64_t from_ns, to_ns; /* `to_ns` is UINT64_MAX until the repair. */
     double size;             /* Nanoseconds, bytes per second, a probability, or else 1. */
-    uint64_t witnessed_ns;   /* When it last affected a message or a write, or 0. */
-    /* On a lossy link, this is when the oldest unreceived message becomes overdue. On a throttled
-     * link, it is when the queue will be empty. */
+    uint64_t witnessed_ns;   /* When its latest effect on a message or a write is felt, or 0. */
+    /* On a lossy link, this is when an unreceived message should have arrived. On a throttled link,
+     * it is when the queue will be empty. */
     uint64_t due_ns;
+    struct event_ref sent; /* The latest message on a lossy link. */
 };
 
 /* The latest periods of one node or link, oldest first. */

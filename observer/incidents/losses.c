@@ -1,4 +1,5 @@
-/* Reports the lost data that a checker has excused, unless the protocol's narrator has done so. */
+/* Sums up lost data, and reports the losses that a checker has excused unless the protocol's
+ * narrator has done so. */
 #include "incidents/internal.h"
 
 #include "check/check.h"
@@ -56,4 +57,37 @@ void losses_report(struct tracker *t, struct check *check)
     while (check_take_loss(check, &lost))
         if (!t->shutting_down || t->finished) /* The exits at the end of a run lose nothing. */
             report_loss(t, &lost);
+}
+
+static uint64_t latest_loss_ns(const struct incident *x)
+{
+    uint64_t ns = 0;
+    for (const struct incident_step *s = x->steps; s < x->steps + x->n_steps; s++)
+        if (s->fact == FACT(LOST) && s->last_ns > ns)
+            ns = s->last_ns;
+    return ns;
+}
+
+const struct incident *losses_find_newest(const struct tracker *t)
+{
+    const struct incident *found = NULL;
+    for (size_t i = 0; i < t->n_incidents; i++) {
+        const struct incident *x = t->incidents[i];
+        if (x->hidden || x->harm != FACT(LOST))
+            continue;
+        if (!found || (found->kind == KIND(REQUEST) && x->kind != KIND(REQUEST)) ||
+            (latest_loss_ns(x) > latest_loss_ns(found) &&
+             (x->kind != KIND(REQUEST) || found->kind == KIND(REQUEST))))
+            found = x;
+    }
+    return found;
+}
+
+void losses_describe_causes(const struct tracker *t, const struct incident *x, struct buf *into)
+{
+    if (!x->loss_causes)
+        return;
+    buf_printf(into, "The data was lost because ");
+    causes_describe_past(t, x->loss_causes, into);
+    buf_printf(into, ".");
 }

@@ -29,7 +29,8 @@ enum {
     TRACKED_REQUESTS_MAX = 24,
     TRACKED_SETTINGS_MAX = 96,
     TRACKED_CHANGES_MAX = 16,
-    LINK_DEGRADATIONS = 7, /* Delay, jitter, loss, duplication, reordering, bandwidth and holds. */
+    /* Delay, jitter, loss, duplication, reordering, bandwidth, holds and faults of single types. */
+    LINK_DEGRADATIONS = 8,
     ASK_SLOTS = 128,
     REQUEST_SLOTS = 1024,
     AWAITED_SLOTS = 4096,
@@ -125,6 +126,7 @@ struct tracked_link {
     uint64_t delay_ns, jitter_ns;
     struct outage visible; /* `degraded`, as the last command outside a sandbox's setup left it. */
     uint32_t visible_cut;  /* Likewise, the ID of the incident that cut the link, or 0. */
+    bool filters;          /* A fault loses or delays some message types. */
     bool loses_all, loses_most, loses, throttles, reorders, holds;
     uint32_t degraded_by[LINK_DEGRADATIONS]; /* The incident that set each one, or 0. */
     bool delayed_by_fault; /* In a sandbox, `delay_ns` is otherwise its usual delay. */
@@ -149,6 +151,7 @@ struct tracked_node {
     uint64_t last_do_ask;     /* The number of the latest request that a `do` command has made. */
     uint64_t started_ns;
     struct outage down, paused, disk, clock;
+    bool clock_was_ahead;        /* The direction of the latest clock fault. */
     node_set cut_from, cut_to;   /* The peers whose links to or from this node are cut. */
     uint32_t fault_on_all_links; /* The latest fault on its links to all nodes, even future ones. */
     struct roles roles;

@@ -57,10 +57,18 @@ static Orrery__LinkFault read_link(struct tracker *t, uint32_t from, uint32_t to
     l->loses_most = f.loss >= 0.5;
     l->reorders = f.reorder > 0;
     l->throttles = f.bandwidth > 0;
+    Orrery__LinkFault typed = faults_of_types(&t->faults, from, to, NULL);
+    l->filters = typed.loss > 0 || typed.delay_ns || typed.duplicate > 0;
     l->holds = false;
     for (size_t i = 0; i < t->faults.n_holds; i++)
         l->holds |= hold_concerns(&t->faults.holds[i], from, to ? to : ORRERY__LINK_END__CLIENTS);
     return f;
+}
+
+static bool is_degrading_fault(const Orrery__LinkFault *f)
+{
+    return f->delay_ns || f->jitter_ns || f->loss > 0 || f->duplicate > 0 || f->reorder > 0 ||
+           f->bandwidth;
 }
 
 /* Records which incident is behind each of the link's degradations, and returns the latest. */
@@ -76,11 +84,13 @@ static uint32_t assign_degradations(struct change *c, struct tracked_link *l,
         {given->has_duplicate, now->duplicate > 0},
         {given->has_reorder, l->reorders},
         {given->has_bandwidth, l->throttles},
-        {c->x->verb == VERB(HOLD) && c->x->kind == KIND(FAULT), l->holds}};
+        {c->x->verb == VERB(HOLD) && c->x->kind == KIND(FAULT), l->holds},
+        {given->only && (given->cut || is_degrading_fault(given)), l->filters}};
     uint32_t latest = 0;
     for (size_t i = 0; i < LINK_DEGRADATIONS; i++) {
+        bool is_new = kinds[i].given && (!given->only || i == LINK_DEGRADATIONS - 1);
         c->eased |= l->degraded_by[i] && !kinds[i].active;
-        l->degraded_by[i] = !kinds[i].active ? 0 : kinds[i].given ? c->x->id : l->degraded_by[i];
+        l->degraded_by[i] = !kinds[i].active ? 0 : is_new ? c->x->id : l->degraded_by[i];
         latest = l->degraded_by[i] > latest ? l->degraded_by[i] : latest;
     }
     return latest;
@@ -92,8 +102,9 @@ static void update_link_degradation(struct change *c, uint32_t from, uint32_t to
     struct tracked_link *l = &c->t->links[from][to];
     uint32_t cause = assign_degradations(c, l, given, now);
     bool worsens = cause == c->x->id;
-    uint64_t delay =
-        l->loses || l->throttles || l->holds ? UINT64_MAX : l->delay_ns + 3 * l->jitter_ns;
+    uint64_t delay = l->loses || l->throttles || l->holds || l->filters
+                         ? UINT64_MAX
+                         : l->delay_ns + 3 * l->jitter_ns;
     /* The repair of a fault leaves a sandbox's usual delay in place. */
     bool is_usual = c->t->in_lab_sandbox && !worsens && !c->x->hidden && !l->delayed_by_fault &&
                     delay == l->delay_ns && delay <= MILLISECONDS(SETUP_DELAY_MS_MAX);
@@ -114,18 +125,12 @@ static void update_link_degradation(struct change *c, uint32_t from, uint32_t to
     c->x->delays |= worsens && delay && !l->loses_all;
 }
 
-static bool is_degrading_fault(const Orrery__LinkFault *f)
-{
-    return f->delay_ns || f->jitter_ns || f->loss > 0 || f->duplicate > 0 || f->reorder > 0 ||
-           f->bandwidth;
-}
-
 static void update_link(struct change *c, uint32_t from, uint32_t to, const Orrery__LinkFault *f)
 {
     struct tracked_link *l = &c->t->links[from][to];
     c->delay_changed |= f->has_delay_ns && f->delay_ns != l->delay_ns;
     Orrery__LinkFault now = read_link(c->t, from, to);
-    if (f->has_delay_ns && !c->x->hidden)
+    if (f->has_delay_ns && !f->only && !c->x->hidden)
         l->delayed_by_fault = f->delay_ns > 0;
     if ((now.cut || l->loses_all) != l->cut.active) {
         if (l->cut.active || !c->x->hidden || !restore_outage(c->t, &l->cut, l->visible_cut))
@@ -141,7 +146,11 @@ static void update_link(struct change *c, uint32_t from, uint32_t to, const Orre
     ledger_set(c->t, from, to, LINK_LOSES, l->loses_all ? 0 : now.loss, c->x);
     ledger_set(c->t, from, to, LINK_JITTERS, (double)now.jitter_ns, c->x);
     ledger_set(c->t, from, to, LINK_THROTTLES, (double)now.bandwidth, c->x);
-    if (f->has_delay_ns || !c->t->in_lab_sandbox) /* The ledger lacks a sandbox's usual delay. */
+    Orrery__LinkFault typed = faults_of_types(&c->t->faults, from, to, NULL);
+    ledger_set(c->t, from, to, LINK_LOSES_TYPES, typed.loss, c->x);
+    ledger_set(c->t, from, to, LINK_DELAYS_TYPES, (double)typed.delay_ns, c->x);
+    /* The ledger lacks a sandbox's usual delay. */
+    if ((f->has_delay_ns && !f->only) || !c->t->in_lab_sandbox)
         ledger_set(c->t, from, to, LINK_DELAYS, (double)now.delay_ns, c->x);
 }
 
@@ -290,6 +299,25 @@ static void describe_link_fault(struct incident_step *s, const Orrery__LinkFault
         step_append(s, "The bandwidth is %" PRIu64 " bytes per second.", f->bandwidth);
 }
 
+/* The connection survives a fault that affects only some message types, so it is no partition. */
+static void describe_typed_fault(struct incident *x, const Orrery__LinkFault *f, const char *actor,
+                                 const char *path)
+{
+    bool repairs = !f->cut && !is_degrading_fault(f);
+    struct phrase types = phrase_untrusted(bytes_str(f->only), PHRASE_SIZE - 4);
+    struct clause effect = f->cut        ? clause_of("blocked")
+                           : f->loss > 0 ? clause_of("dropped at a rate of %.3g%%", 100 * f->loss)
+                           : f->delay_ns ? clause_of("delayed by %s", DURATION(f->delay_ns))
+                                         : clause_of("%s", repairs ? "restored" : "disturbed");
+    x->kind = repairs ? KIND(REPAIR) : KIND(FAULT);
+    x->label = repairs ? "Network repair" : "Link fault";
+    outlook_set_headline(&x->outlook, "%s messages %s were %s", types.text, path, effect.text);
+    step_say(x->steps, "%s %s a fault for %s messages %s.", actor, repairs ? "removed" : "added",
+             types.text, path);
+    if (!repairs)
+        step_append(x->steps, "Only those messages were %s.", effect.text);
+}
+
 static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const char *actor)
 {
     struct incident *x = c->x;
@@ -298,13 +326,17 @@ static void apply_link_fault(struct change *c, const Orrery__LinkFault *f, const
     faults_link(&c->t->faults, f, on_link_fault, c);
     node_set from = endpoint_nodes(c->t, f->from) & ~node_bit(f->to);
     node_set to = endpoint_nodes(c->t, f->to) & ~from;
+    x->nodes = endpoint_nodes(c->t, f->from ? f->from : f->to);
+    if (f->only) {
+        describe_typed_fault(x, f, actor, path.text);
+        return;
+    }
     /* Describe `link --cut` as a network partition, because the web page uses that command to cut
      * links and isolate nodes. */
     if (f->cut && !is_degrading_fault(f) && from && to) {
         describe_partition(c, from, to, f->one_way, actor);
         return;
     }
-    x->nodes = endpoint_nodes(c->t, f->from ? f->from : f->to);
     x->label = f->cut                         ? "Link failure"
                : f->loss > 0                  ? "Packet loss"
                : f->jitter_ns && !f->delay_ns ? "Jitter"

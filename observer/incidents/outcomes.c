@@ -80,6 +80,13 @@ void outcome_report(struct tracker *t, const struct outcome_type *type, int64_t 
     all->open[all->n_open++] = report;
 }
 
+void outcome_report_overdue(struct tracker *t, const struct outcome_type *type, int64_t subject,
+                            struct event_ref began)
+{
+    outcome_report(t, type, subject, (struct causes){0});
+    t->outcomes.open[t->outcomes.n_open - 1].event = began;
+}
+
 void outcome_close(struct tracker *t, const struct outcome_type *type, node_set nodes,
                    int64_t subject)
 {

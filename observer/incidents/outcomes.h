@@ -29,6 +29,7 @@ struct outcome_type {
     } nature;
     /* For an outcome that comes and goes, `text` in the past tense, which can follow "Earlier,". */
     const char *past;
+    bool self_evident; /* The text says what causes the outcome, so it needs no fault. */
 };
 
 extern const struct outcome_type outcome_suspected, outcome_declared_dead, outcome_new_leader;
@@ -52,6 +53,10 @@ struct outcomes {
 /* Opens an outcome of the current event, which replaces the node's earlier one for this subject. */
 void outcome_report(struct tracker *t, const struct outcome_type *type, int64_t subject,
                     struct causes causes);
+/* Like outcome_report(), for an outcome that began with an earlier event and has lasted too long.
+ */
+void outcome_report_overdue(struct tracker *t, const struct outcome_type *type, int64_t subject,
+                            struct event_ref began);
 /* Gives the current event its causes without opening an outcome. */
 void outcome_explain_event(struct tracker *t, struct causes causes);
 /* Closes the outcomes that `nodes` have reported. A NULL type matches all that are not shared. */

@@ -94,12 +94,32 @@ static const struct incident *find_undone(const struct tracker *t, const struct 
     return found;
 }
 
+static const struct incident *find_restart_between(const struct tracker *t, uint32_t node,
+                                                   const struct incident *fault,
+                                                   const struct incident *exit)
+{
+    for (size_t i = t->n_incidents; i-- > 0 && t->incidents[i]->id > fault->id;) {
+        const struct incident *x = t->incidents[i];
+        if (x->id < exit->id && x->verb == VERB(RESTART) && set_has(x->nodes, node))
+            return x;
+    }
+    return NULL;
+}
+
 /* --- the turns --- */
 
 static bool is_told(const struct selection *s, const struct incident *x)
 {
     for (size_t i = 0; i < s->n_told; i++)
         if (s->told[i] == x)
+            return true;
+    return false;
+}
+
+static bool is_any_told(const struct selection *s, const struct causes *set)
+{
+    for (size_t i = 0; i < s->n_told; i++)
+        if (causes_contain(set, s->told[i]->id))
             return true;
     return false;
 }
@@ -119,10 +139,12 @@ static void select_causes(struct selection *s, const struct causes *set)
         select_incident(s, x);
         select_incident(s, incident_get(s->t, x->repaired_by));
         /* The exit after a disk error can have an incident of its own. */
-        FOR_NODES (node, set->all[i].nodes & s->t->down) {
+        FOR_NODES (node, (x->verb == VERB(DISK) ? x->nodes : set->all[i].nodes) & s->t->down) {
             const struct incident *exit = incident_get(s->t, s->t->nodes[node].down.fault);
-            if (exit && exit->verb == VERB(DISK))
+            if (exit && exit->verb == VERB(DISK)) {
                 select_incident(s, exit);
+                select_incident(s, find_restart_between(s->t, node, x, exit));
+            }
         }
     }
 }
@@ -133,6 +155,18 @@ static void select_worst_problems(struct selection *s, const struct condition *c
         if (p->standing == c->problems->standing &&
             p->type->severity == c->problems->type->severity)
             select_causes(s, &p->causes);
+}
+
+/* A repair belongs to the story if it has let the nodes finish what the outcome's causes began. */
+static void select_enabling_repair(struct selection *s, const struct problem *p,
+                                   const struct incident *latest)
+{
+    const struct incident *undone = find_undone(s->t, latest);
+    if (latest->kind == KIND(REPAIR) && latest->root.ordinal < p->event &&
+        p->type->nature == OUTCOME_EVENT && undone && undone->caused_failure) {
+        select_incident(s, latest);
+        select_incident(s, undone);
+    }
 }
 
 /* A harmless action does not displace an earlier one whose effect remains. */
@@ -207,9 +241,17 @@ static void add_turns(struct selection *s, const struct condition *c, const stru
     bool narrated = s->t->narrator->traces || s->t->narrator->results;
     uint64_t notable =
         narrated && latest ? 0 : timeline_latest_notable_event(s->t->timeline, s->node);
+    const struct incident *loss = find_newest(s, has_lost_data);
     select_worst_problems(s, c);
-    if (!s->n_told && latest && notable < latest->root.ordinal)
+    if (s->n_told && latest)
+        select_enabling_repair(s, c->problems, latest);
+    if (!s->n_told && latest && notable < latest->root.ordinal &&
+        !(c->n && c->problems->type->self_evident))
         select_action(s, latest);
+    if (loss && loss->loss_causes && (is_told(s, loss) || is_any_told(s, loss->loss_causes))) {
+        select_incident(s, loss);
+        select_causes(s, loss->loss_causes);
+    }
     for (size_t i = 0; i < s->n_told; i++)
         tell_incident(s, s->told[i]);
     if (!s->why->n_turns)
@@ -270,13 +312,25 @@ static void note_incident(struct selection *s, const char *title, const struct i
     orrery__incident__free_unpacked(m, NULL);
 }
 
+/* After an outcome that says what fails, the requests that work or are untested are irrelevant. */
+static bool is_irrelevant_status(const struct condition *c, const Orrery__Incident *m)
+{
+    if (!c->n || c->problems->closed || c->problems->standing == CAUSE_REPAIRED ||
+        c->problems->type->severity < SEVERITY_OF(FAILED) || !m->n_claims)
+        return false;
+    for (size_t i = 0; i < m->n_claims; i++)
+        if (m->claims[i]->verdict != VERDICT(WORKS) && m->claims[i]->verdict != VERDICT(UNTESTED))
+            return false;
+    return true;
+}
+
 /* Says what the action is waiting for, and which requests work. */
 static void note_status(struct selection *s, const struct condition *c,
                         const struct incident *latest)
 {
     if (latest->id == s->t->latest) {
         Orrery__Incident *m = incident_to_message(s->t, latest->id);
-        if (*m->waiting)
+        if (*m->waiting && !is_irrelevant_status(c, m))
             answer_add_note(s->why, must_copy(m->waiting));
         orrery__incident__free_unpacked(m, NULL);
     } else if (latest->verb == VERB(DO) && *latest->outlook.waiting) {
@@ -299,8 +353,19 @@ static void note_failure(struct selection *s, const struct condition *c,
     for (size_t i = 0; i < c->n && s->n_steps && x->kind == KIND(REQUEST); i++)
         repeats |= c->problems[i].type->severity == SEVERITY_OF(FAILED) &&
                    c->problems[i].event >= x->root.ordinal;
+    repeats |= c->n && c->problems->type->self_evident && x->kind == KIND(REQUEST);
     if (!routine && !repeats)
         note_incident(s, "Latest failure", x);
+}
+
+static void note_causes_of_loss(struct selection *s, const struct incident *loss)
+{
+    struct buf text = {0};
+    if (!loss || !loss->loss_causes)
+        return;
+    losses_describe_causes(s->t, loss, &text);
+    add_note(s, &text);
+    causes_merge(&s->named, *loss->loss_causes);
 }
 
 /* Recalls what the user must know, although it is neither a cause nor the latest action. */
@@ -311,6 +376,7 @@ static void note_earlier_incidents(struct selection *s, const struct incident *l
     const struct incident *undone = latest ? find_undone(s->t, latest) : NULL;
     if (loss != latest)
         note_incident(s, "Data loss", loss);
+    note_causes_of_loss(s, loss);
     if (unfinished != latest)
         note_incident(s, "Unfinished command", unfinished);
     if (undone && undone->caused_failure && !causes_contain(&s->named, undone->id))
@@ -365,6 +431,35 @@ static void add_closed_problem(const struct selection *s, struct condition *c,
     }
 }
 
+static bool is_healthy(const struct selection *s, const struct condition *c)
+{
+    const struct tracker *t = s->t;
+    const struct incident *latest = incident_get(t, t->latest),
+                          *failure = find_newest(s, is_failure);
+    struct outlook now = latest ? outlook_of_cluster(t, latest) : (struct outlook){0};
+    if (!t->narrator->outlook || t->narrator->injects_faults || t->in_task || t->hides_bug ||
+        t->events_missing_ns || s->node || c->n || t->all != tracker_running(t) ||
+        (latest && !outlook_works(&now)) || (failure && failure->id >= t->latest))
+        return false;
+    for (size_t i = 0; i < t->n_incidents; i++) {
+        const struct incident *x = t->incidents[i];
+        if (x->kind == KIND(VIOLATION) || has_lost_data(x) || is_unfinished_command(x) ||
+            (!x->hidden && causes_remaining_of(t, x).n))
+            return false;
+    }
+    return true;
+}
+
+/* Only a run that is being checked shows that no guarantee has been violated. */
+static void lead_with_health(struct selection *s)
+{
+    bool checked = s->t->violations && !s->t->unchecked_notice;
+    answer_set_lead(s->why,
+                    CLAUSE("%sEvery node is running, and no fault is in effect. This is the latest "
+                           "notable event:",
+                           checked ? "Nothing is wrong. " : ""));
+}
+
 Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node)
 {
     struct selection s = {.t = t, .node = node, .why = answer_new()};
@@ -378,6 +473,8 @@ Orrery__Why *explanation_of_present(struct tracker *t, uint32_t node)
     condition_assess(t, node, &c);
     const struct incident *latest = find_newest(&s, is_action);
     add_closed_problem(&s, &c, latest);
+    if (is_healthy(&s, &c))
+        lead_with_health(&s);
     add_turns(&s, &c, latest);
     note_problems(&s, &c);
     note_earlier_incidents(&s, latest);

@@ -17,6 +17,9 @@ static const struct process_verb {
     {VERB(REMOVE), KIND(CHANGE), "Removal", "removed", "removed"},
 };
 
+static const struct outcome_type failed_restart = {
+    SEVERITY_OF(CHANGED), "{subject} failed to stay up after {its|their} restart", .shared = true};
+
 struct phrase format_names_with_role(const struct tracker *t, node_set nodes)
 {
     const char *role = roles_name(&t->nodes[set_next(nodes, 0)].roles);
@@ -92,6 +95,7 @@ static void apply_process_action(struct tracker *t, struct incident *x, uint32_t
             (x->nodes & t->members & ~t->added) == node_bit(node))
             step_append(x->steps,
                         "The founding members are fixed, so a removed one counts as down.");
+        outcome_close(t, &failed_restart, 0, node);
         t->all &= ~node_bit(node);
         t->members &= t->all;
         outages_discount_node(t, node);
@@ -158,45 +162,87 @@ void handle_breakpoint_halt(struct tracker *t, const struct entry *e)
                           t->automatic_breakpoint ? "A breakpoint" : "Your breakpoint");
 }
 
+/* The restart did not work, whatever its status was while the node was still running. */
+static void mark_restart_as_failed(struct tracker *t, struct incident *restart, uint32_t node)
+{
+    restart->last_outlook.state = STATE(ENDED);
+    outlook_set_headline(&restart->last_outlook, "%s was restarted, but then shut down",
+                         NAME(t, node));
+}
+
+static struct incident *describe_disk_exit(struct tracker *t, uint32_t node, bool corrupt)
+{
+    struct incident *x = incident_get(t, t->latest);
+    const char *key = corrupt ? "corrupt" : "exit";
+    /* After other actions, the shutdown needs its own incident in order to be displayed. */
+    if (!x || (x->id != t->nodes[node].disk.fault && !step_find(x, key)))
+        x = action_open_incident(t, KIND(FAULT), "Disk error", node_bit(node));
+    x->verb = VERB(DISK);
+    x->nodes |= node_bit(node);
+    struct incident_step *s = step_add_reaction(x, key, t->now);
+    s->nodes |= node_bit(node);
+    const struct incident *fault = incident_get(t, t->nodes[node].disk.fault);
+    const struct incident_step *first = fault && fault != x ? step_find(fault, key) : NULL;
+    step_say(s, "%s shut down%s, because %s %s.", NAMES(t, s->nodes),
+             first && !(s->nodes & ~first->nodes) ? " again" : "", agree(s->nodes, "it", "they"),
+             corrupt ? "found a stored record with a wrong checksum"
+                     : "could not write to the disk");
+    outlook_set_headline(&x->outlook, "%s shut down after a disk error", NAMES(t, s->nodes));
+    return x;
+}
+
+static struct incident *describe_other_exit(struct tracker *t, const Orrery__Exit *exit)
+{
+    node_set node = node_bit(exit->node);
+    struct incident *x =
+        action_open_incident(t, KIND(FAULT), exit->unseen ? "Lost contact" : "Crash", node);
+    if (exit->unseen)
+        step_say(x->steps, "Orrery lost contact with the machine that runs %s.", NAMES(t, node));
+    else
+        step_say(x->steps, "The process of %s ended with %s %d, without a command from Orrery.",
+                 NAMES(t, node), exit->signal ? "signal" : "exit code",
+                 exit->signal ? exit->signal : exit->code);
+    if (exit->code && exit->n_words && !t->narrator->injects_faults)
+        step_append(x->steps, "Its last message was \"%.320s\".", exit->words[exit->n_words - 1]);
+    outlook_set_headline(&x->outlook, "%s %s", NAMES(t, node),
+                         exit->unseen ? "became unreachable" : "stopped unexpectedly");
+    return x;
+}
+
+/* Only the node's last message tells a corrupt record from any other reason to exit. */
+static bool reports_damage(const Orrery__Exit *exit)
+{
+    for (size_t i = 0; i < exit->n_words; i++)
+        if (strstr(exit->words[i], " is damaged"))
+            return true;
+    return false;
+}
+
 static void record_unexpected_exit(struct tracker *t, const Orrery__Exit *exit)
 {
     const Orrery__DiskFault *disk = &t->faults.disks[exit->node - 1];
-    bool disk_failed = disk_fails(disk) && !exit->signal && exit->code;
-    struct incident *x = incident_get(t, t->latest);
-    node_set node = node_bit(exit->node);
-    if (disk_failed) {
-        /* After other actions, the shutdown needs its own incident in order to be displayed. */
-        bool follows = x && (x->id == t->nodes[exit->node].disk.fault || step_find(x, "exit"));
-        x = follows ? x : action_open_incident(t, KIND(FAULT), "Disk error", node);
-        struct incident *restart = incident_get(t, t->nodes[exit->node].down.repair);
-        if (restart && restart->id == t->latest && !follows) {
-            restart->last_outlook.state = STATE(ENDED);
-            outlook_set_headline(&restart->last_outlook, "%s was restarted, but then shut down",
-                                 NAMES(t, node));
-        }
-        x->verb = VERB(DISK);
-        x->nodes |= node;
-        struct incident_step *s = step_add_reaction(x, "exit", t->now);
-        s->nodes |= node;
-        step_say(s, "%s shut down, because %s could not write to the disk.", NAMES(t, s->nodes),
-                 agree(s->nodes, "it", "they"));
-        outlook_set_headline(&x->outlook, "%s shut down after a disk error", NAMES(t, s->nodes));
-    } else {
-        x = action_open_incident(t, KIND(FAULT), exit->unseen ? "Lost contact" : "Crash", node);
-        if (exit->unseen)
-            step_say(x->steps, "Orrery lost contact with the machine that runs %s.",
-                     NAMES(t, node));
-        else
-            step_say(x->steps, "The process of %s ended with %s %d, without a command from Orrery.",
-                     NAMES(t, node), exit->signal ? "signal" : "exit code",
-                     exit->signal ? exit->signal : exit->code);
-        outlook_set_headline(&x->outlook, "%s %s", NAMES(t, node),
-                             exit->unseen ? "became unreachable" : "stopped unexpectedly");
-    }
+    const struct tracked_node *n = &t->nodes[exit->node];
+    bool gave_up = !exit->signal && exit->code, corrupt = disk->corrupt && reports_damage(exit);
+    bool disk_failed = gave_up && (corrupt || disk->full || disk->eio || disk->sync_fails);
+    struct incident *restart = incident_get(t, n->down.repair);
+    restart = gave_up && restart && restart->verb == VERB(RESTART) ? restart : NULL;
+    /* The agent starts a node once more if it fails before it is ready. */
+    bool was_retry = n->down.fault && !n->down.repair;
+    bool was_latest = restart && restart->id == t->latest;
+    struct incident *x =
+        disk_failed ? describe_disk_exit(t, exit->node, corrupt) : describe_other_exit(t, exit);
+    if (was_latest)
+        mark_restart_as_failed(t, restart, exit->node);
     mark_node_down(t, x, exit->node);
-    if (disk_failed)
-        outcome_explain_event(t, causes_of_wait(t, WAIT(exit->node, node, t->now.ns)));
+    struct causes causes = causes_of_wait(t, WAIT(exit->node, node_bit(exit->node), t->now.ns));
+    if (disk_failed && (restart || was_retry) && n->disk.from_ns <= n->started_ns)
+        outcome_report(t, &failed_restart, exit->node,
+                       causes_of_action(incident_get(t, n->disk.fault)));
+    else if (disk_failed)
+        outcome_explain_event(t, causes);
+    struct clause action = x->action; /* A disk fault stays a cause under its own name. */
     action_set_latest_and_notify(t, x);
+    x->action = *action.text ? action : x->action;
 }
 
 void handle_process_exit(struct tracker *t, const struct entry *e)
@@ -225,6 +271,7 @@ void handle_process_spawn(struct tracker *t, uint32_t node)
     faults_grow(&t->faults, node);
     if (is_new)
         inherit_link_faults(t, node);
+    outcome_close(t, &failed_restart, 0, node);
     t->all |= node_bit(node);
     t->down &= ~node_bit(node);
     n->started_ns = t->now.ns;

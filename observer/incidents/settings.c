@@ -9,6 +9,7 @@
 #include "registry/subject.h"
 #include "sim/world/modules.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -68,6 +69,11 @@ struct causes causes_of_setting(const struct tracker *t, uint32_t node, const ch
     return (struct causes){0};
 }
 
+struct causes causes_of_increase(const struct tracker *t, uint32_t node, const char *key)
+{
+    return causes_of_setting(t, node, key, 0, tracker_setting(t, node, key) / 2);
+}
+
 static const struct setting_change *find_change(const struct node_settings *s, uint32_t field,
                                                 uint32_t incident)
 {
@@ -101,6 +107,25 @@ static struct clause describe_change(const struct node_settings *s,
     const char *name = standard ? standard : field->name;
     if (field->type == PROTOBUF_C_TYPE_BOOL)
         return clause_of("%s was turned %s", name, change->after ? "on" : "off");
+    const ProtobufCEnumValue *named =
+        field->type == PROTOBUF_C_TYPE_ENUM
+            ? protobuf_c_enum_descriptor_get_value(field->descriptor, (int)change->after)
+            : NULL;
+    if (named) {
+        struct phrase value = phrase_of("%s", named->name);
+        for (char *c = value.text; *c; c++)
+            *c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
+        return clause_of("%s was set to %s", name, value.text);
+    }
+    if (field->type == PROTOBUF_C_TYPE_DOUBLE) {
+        double before, after;
+        memcpy(&before, &change->before, sizeof before);
+        memcpy(&after, &change->after, sizeof after);
+        return clause_of("%s was %s from %g to %g", name, after > before ? "raised" : "lowered",
+                         before, after);
+    }
+    if (change->before == UINT64_MAX) /* A signed limit of -1 means that there is none. */
+        return clause_of("%s was set to %" PRIu64, name, change->after);
     return clause_of("%s was %s from %" PRIu64 " to %" PRIu64, name,
                      change->after > change->before ? "raised" : "lowered", change->before,
                      change->after);
@@ -201,6 +226,21 @@ static bool has_custom_timing(const Orrery__Instance *instance)
     return false;
 }
 
+/* A setting that a node reads only when it starts takes effect with the restart. */
+static void remember_deferred_changes(struct tracker *t, struct node_settings *s,
+                                      const ProtobufCMessage *before)
+{
+    const ProtobufCMessageDescriptor *type = before->descriptor;
+    for (const ProtobufCFieldDescriptor *f = type->fields; f < type->fields + type->n_fields; f++) {
+        if (f->id >= TRACKED_SETTINGS_MAX || !s->requested_by[f->id] ||
+            field_bits(before, f) == field_bits(s->current, f))
+            continue;
+        remember_change(t, s,
+                        (struct setting_change){f->id, s->requested_by[f->id],
+                                                field_bits(before, f), field_bits(s->current, f)});
+    }
+}
+
 void settings_on_start(struct tracker *t, const Orrery__Instance *instance)
 {
     struct node_settings *s = &t->settings[t->now.node];
@@ -208,10 +248,13 @@ void settings_on_start(struct tracker *t, const Orrery__Instance *instance)
     if (!ops || !ops->settings || !ops->defaults ||
         (s->initial && s->initial->descriptor != ops->settings))
         return;
-    free(s->current);
+    ProtobufCMessage *before = s->current;
     s->protocol = ops->name;
     s->current = listing_usual(ops);
     apply(t, s->current, instance->settings, instance->n_settings);
+    if (before)
+        remember_deferred_changes(t, s, before);
+    free(before);
     if (!s->initial) {
         s->initial = memcpy(listing_usual(ops), s->current, ops->settings->sizeof_message);
         t->custom_timing |= has_custom_timing(instance);

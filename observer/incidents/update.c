@@ -279,7 +279,7 @@ static const char *state_label(const struct tracker *t, const struct incident *x
         incident_is_current(t, x))
         return "still in effect";
     if (state == STATE(HARMED))
-        return x->harm == FACT(LOST)                                 ? "data lost"
+        return x->harm == FACT(LOST) || !x->harm                     ? "data lost"
                : x->harm == FACT(STALE) || x->harm == FACT(DIVERGED) ? "inconsistent"
                                                                      : "false positive";
     return state == STATE(FAILED) && x->outcome == OUTCOME(UNKNOWN) ? "not acknowledged"
@@ -297,6 +297,8 @@ static void put_outlook(struct builder *b)
     if (b->x->harm && !b->t->hides_bug &&
         (outlook_works(&o) || o.state == STATE(ENDED) || o.state == STATE(UNTESTED) ||
          (o.state == STATE(FAILED) && b->x->harm == FACT(DIVERGED))))
+        o.state = STATE(HARMED);
+    if (b->x->caused_loss && o.state == STATE(TOLERATED))
         o.state = STATE(HARMED);
     b->message.claims = allocate(b, o.n_claims * OPERATION_COUNT * sizeof(void *));
     for (size_t i = 0; i < o.n_claims && b->x->id == b->t->latest; i++)
@@ -373,7 +375,7 @@ static void put_condition(struct tracker *t, Orrery__Incidents *into)
 {
     struct builder b = {.t = t};
     into->condition = copy_sentence(&b, t->condition.summary);
-    into->outcomes = allocate(&b, PROBLEMS_MAX * sizeof(void *));
+    into->outcomes = allocate(&b, (PROBLEMS_MAX + 1) * sizeof(void *));
     for (size_t i = 0; i < t->condition.n && !t->in_task; i++) {
         const struct problem *p = &t->condition.problems[i];
         Orrery__OpenOutcome *m = new_submessage(&b, &orrery__open_outcome__descriptor);
@@ -389,6 +391,27 @@ static void put_condition(struct tracker *t, Orrery__Incidents *into)
     }
 }
 
+/* No repair brings lost data back, so the newest loss comes before the open outcomes. */
+static void put_loss(struct tracker *t, Orrery__Incidents *into)
+{
+    struct builder b = {.t = t};
+    const struct incident *x = t->in_task ? NULL : losses_find_newest(t);
+    if (!x)
+        return;
+    Orrery__OpenOutcome *m = new_submessage(&b, &orrery__open_outcome__descriptor);
+    struct buf text = {0};
+    buf_printf(&text, "Data loss (e%" PRIu64 "): %s.%s", x->root.ordinal, x->harm_headline,
+               x->loss_causes ? " " : "");
+    losses_describe_causes(t, x, &text);
+    buf_append(&text, bytes_of("", 1));
+    m->sentence = copy_sentence(&b, (const char *)text.base);
+    m->severity = SEVERITY_OF(FAILED);
+    m->event = (double)x->root.ordinal;
+    memmove(into->outcomes + 1, into->outcomes, into->n_outcomes++ * sizeof(void *));
+    into->outcomes[0] = m;
+    buf_free(&text);
+}
+
 Orrery__Incidents *incidents_condition(struct tracker *t)
 {
     Orrery__Incidents message = ORRERY__INCIDENTS__INIT;
@@ -399,6 +422,7 @@ Orrery__Incidents *incidents_condition(struct tracker *t)
     if (!t->oversized && t->next_event > newest) {
         condition_assess(t, 0, &t->condition);
         put_condition(t, &message);
+        put_loss(t, &message);
     }
     (void)repack_and_detect_change(&packed, &message.base, bytes_str(""));
     Orrery__Incidents *copy = orrery__incidents__unpack(NULL, packed.len, packed.base);

@@ -25,7 +25,7 @@ static const struct scenario {
     {"quorum", {"kill n1", "disk n2 --slow 10s"}, "have failed", "cut n1/n3"},
     {"quorum", {"hold n1", "disk n2 --full"}, "disk error", "cut n4/n5", .extra_ms = 2000},
     {"kafka", {"kill n1", "pause n2"}, "no controller", "kill n7"},
-    {"kafka", {"kill n2"}, "marked offline", "cut n6/n7"},
+    {"kafka", {"kill n2"}, "marked it offline", "cut n6/n7"},
     {"breaker", {"link n8 n9 --delay 3s"}, "slowed down", "cut n3/n7"},
     {"cap", {"kill n2,n4", "pause n3"}, "n3 is paused", "cut n2/n3", "ask n1 SET x 1"},
     {"eventual", {"pause n2"}, "n2 is paused", NULL, "ask n1 SET x 1"},

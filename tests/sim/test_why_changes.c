@@ -24,13 +24,14 @@ static const struct cluster_case {
 };
 
 static uint64_t seed;
+static bool watchable = true;
 
 static void start(struct scene *s, const char *protocol)
 {
     bool needs_majority = strcmp(protocol, "raft") == 0 || strcmp(protocol, "cap") == 0;
-    print_message("%s, seed %" PRIu64 "\n", protocol, seed);
+    print_message("%s%s, seed %" PRIu64 "\n", protocol, watchable ? " --slow" : "", seed);
     begin(s, (struct cluster_instance){.protocol = protocol}, needs_majority ? 3 : 0,
-          (struct session_options){.watchable = true, .seed = 1});
+          (struct session_options){.watchable = watchable, .seed = 1});
     simulate(s, PLAY_WARM_UP_MS + seed * 137 % 1000);
 }
 
@@ -68,7 +69,7 @@ static struct text open_outcomes(struct scene *s)
 }
 
 /* Returns the answer of plain `why`, which must be short, repeat no line, and blame the command or
- * else merely mention it. */
+ * else merely mention it. The command may be 0. */
 static struct text explain(struct scene *s, uint64_t command, bool is_cause)
 {
     struct text text = {"\n"};
@@ -80,8 +81,8 @@ static struct text explain(struct scene *s, uint64_t command, bool is_cause)
         expect_mention(text, CLAUSE("\n%s\n", line), false);
         append_line(&text, line);
     }
-    expect_mention(text, PHRASE("Latest action (e%" PRIu64 ",", command), !is_cause);
-    if (cites(s, why, command) != is_cause)
+    expect_mention(text, PHRASE("Latest action (e%" PRIu64 ",", command), command && !is_cause);
+    if (command && cites(s, why, command) != is_cause)
         fail_msg("e%" PRIu64 " is %s:%s", command, is_cause ? "not blamed" : "blamed", text.all);
     orrery__why__free_unpacked(why, NULL);
     return text;
@@ -236,7 +237,7 @@ static void undoing_one_of_two_causes_leaves_both_in_the_explanation(void **stat
         const char *protocol, *fault, *setting, *remedies[2];
     } cases[] = {
         {"heartbeat",
-         "link n2 all --loss 4%",
+         "link n2 all --loss 10%",
          "set all timeout_ms=300",
          {"heal", "set all timeout_ms=3000"}},
         {"quorum", "kill n1", "set all w=3", {"restart n1", "set all w=2"}},
@@ -259,6 +260,156 @@ static void undoing_one_of_two_causes_leaves_both_in_the_explanation(void **stat
         }
 }
 
+/* The timeout alone causes no outcome, and the default timeout would outlast a lost packet. */
+static void packet_loss_and_a_short_timeout_are_both_blamed(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *protocol, *link, *setting, *outcome;
+        unsigned timeout_ms[2]; /* Without and with the watchable preset. */
+    } cases[] = {
+        {"heartbeat", "n2 all", "all timeout_ms", "suspect", {300, 300}},
+        {"twopc", "n1 n3", "n1 vote_timeout_ms", "aborted, because", {150, 300}},
+        {"quorum", "all all", "all timeout_ms", "failed, because", {100, 450}},
+        {"breaker", "n3 n4", "n1 timeout_ms", "failed, because", {150, 950}},
+    };
+    for (size_t i = 0; i < 2 * COUNT_OF(cases); i++) {
+        struct scene s;
+        watchable = i % 2;
+        struct phrase fault = phrase_of("link %s --loss %u%%", cases[i / 2].link,
+                                        10 + 5 * (unsigned)((seed + i / 2) % 3));
+        struct phrase setting =
+            phrase_of("set %s=%u", cases[i / 2].setting, cases[i / 2].timeout_ms[watchable]);
+        start(&s, cases[i / 2].protocol);
+        uint64_t change = inject(&s, setting.text, SETTLE_MS / 3);
+        assert_string_equal(open_outcomes(&s).all, "");
+        uint64_t loss = inject(&s, fault.text, 1);
+        for (unsigned ms = 0; !strstr(open_outcomes(&s).all, cases[i / 2].outcome); ms += 20) {
+            assert_true(ms < 20 * SETTLE_MS);
+            simulate(&s, 20);
+            timeline_flush(session_timeline(s.session));
+        }
+        (void)explain(&s, loss, true);
+        (void)explain(&s, change, true);
+        finish(&s);
+    }
+    watchable = true;
+}
+
+/* In each story, `why` must blame the commands that begin with "!", and must say the given words.
+ */
+static const struct story {
+    const char *protocol, *lines[8], *answer, *status;
+} stories[] = {
+    {"eventual",
+     {"traffic off", "!clock n1 --skew 3600s", "!partition n1", "ask n1 SET y old",
+      "ask n2 SET y new", "heal"},
+     "lost because the wall clock of n1 jumped",
+     "Data loss"},
+    {"eventual",
+     {"traffic off", "!clock n2 --skew -3600s", "!partition n2", "ask n1 SET y old",
+      "ask n2 SET y new", "heal"},
+     "lost because the wall clock of n2 jumped",
+     "Data loss"},
+    {"kv",
+     {"traffic off", "!set n1 sync=never", "restart n1", "ask n1 SET x 1", "!power n1",
+      "restart n1"},
+     "lost because sync was set to never",
+     "Data loss"},
+    {"kafka",
+     {"set n1-n3 replica_lag_time_max_ms=1000 min_insync_replicas=1",
+      "!set n1-n3 unclean_leader_election_enable=true", "!set n2,n3 replica_fetcher_enable=false",
+      "!kill n1"},
+     "unclean_leader_election_enable was turned on",
+     "Data loss"},
+    {"hashing", {"do n1 fill photo 100", "!remove n3"}, "existed only on n3", "Removing n3 lost"},
+    {"raft",
+     {"do n1 transfer n1", "set all pre_vote=true", "!set all pre_vote=false", "!partition n2",
+      "heal"},
+     "because pre_vote was turned off",
+     ""},
+    {"raft",
+     {"do n1 transfer n1", "set all pre_vote=true check_quorum=true", "!cut n1/n2", "!cut n1/n3"},
+     "n2 was cut, and the link between n1 and n3 was cut",
+     ""},
+    {"raft",
+     {"traffic off", "add", "ask n4 GET x", "ask n4 GET y"},
+     "not a member",
+     "not a member"},
+    {"breaker",
+     {"!set n8 failure_rate_threshold=10", "!set n9 database_errors=15"},
+     "failure_rate_threshold was lowered",
+     ""},
+    {"limiter", {"!set n1 load=40"}, "The limit is 8 every second", "load was raised"},
+    {"twopc", {"!set clients max_amount=5000"}, "max_amount was raised", ""},
+    {"raft",
+     {"do n1 transfer n1", "!disk n2 --full", "ask n1 SET x 1", "!restart n2", "ask n1 SET x 2"},
+     "n2 failed to stay up after its restart",
+     "was filled"},
+    {"kv",
+     {"ask n1 SET x 1", "ask n1 SET y 2", "!disk n1 --corrupt", "!restart n1"},
+     "wrong checksum",
+     "was damaged"},
+    {"kv",
+     {"ask n1 SET x 1", "ask n1 SET y 2", "disk n1 --corrupt", "restart n1", "disk n1 --repair",
+      "!restart n1"},
+     "The log was complete",
+     ""},
+    {"raft",
+     {"do n1 transfer n1", "!link n1 all --cut --only AppendEntries"},
+     "AppendEntries messages between n1 and the other nodes were blocked",
+     ""},
+    {"heartbeat",
+     {"!link n1 n2 --loss 100% --only beat --one-way"},
+     "n2 considers n1 dead, because Beat messages from n1 to n2 were dropped",
+     "n2 considers n1 dead"},
+};
+
+static void every_kind_of_cause_is_blamed(void **state)
+{
+    (void)state;
+    for (const struct story *story = stories; story < stories + COUNT_OF(stories); story++) {
+        struct scene s;
+        uint64_t causes[COUNT_OF(story->lines)];
+        size_t n = 0;
+        start(&s, story->protocol);
+        for (const char *const *line = story->lines; *line; line++) {
+            bool is_cause = **line == '!';
+            causes[n] = inject(&s, *line + is_cause, line[1] ? SETTLE_MS / 2 : SETTLE_MS);
+            n += is_cause;
+        }
+        expect_mention(explain(&s, 0, false), story->answer, true);
+        expect_mention(open_outcomes(&s), story->status, true);
+        expect_mention(open_outcomes(&s), "No recorded fault", false);
+        while (n > 0)
+            (void)explain(&s, causes[--n], true);
+        finish(&s);
+    }
+}
+
+static bool is_called_healthy(struct scene *s)
+{
+    update(s);
+    Orrery__Why *why = explanation_of_present(s->tracker, 0);
+    bool healthy = strstr(why->lead, "no fault is in effect");
+    orrery__why__free_unpacked(why, NULL);
+    return healthy;
+}
+
+static void only_a_healthy_cluster_is_called_healthy(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(clusters); i++) {
+        struct scene s;
+        start(&s, clusters[i].protocol);
+        timeline_flush(session_timeline(s.session));
+        assert_true(is_called_healthy(&s));
+        (void)inject(&s, (seed + i) % 2 ? "pause n2" : "link n1 n2 --delay 10ms", 1);
+        assert_false(is_called_healthy(&s));
+        finish(&s);
+    }
+}
+
 int main(void)
 {
     const char *given = getenv("ORRERY_SEED");
@@ -270,6 +421,9 @@ int main(void)
         cmocka_unit_test(a_harmless_action_is_told_but_not_blamed),
         cmocka_unit_test(a_setting_is_blamed_only_if_it_was_necessary),
         cmocka_unit_test(undoing_one_of_two_causes_leaves_both_in_the_explanation),
+        cmocka_unit_test(packet_loss_and_a_short_timeout_are_both_blamed),
+        cmocka_unit_test(every_kind_of_cause_is_blamed),
+        cmocka_unit_test(only_a_healthy_cluster_is_called_healthy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

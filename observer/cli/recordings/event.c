@@ -67,11 +67,15 @@ static void print_explanation_json(const Orrery__Why *why)
         printf("%s", i ? "," : "");
         text_json_print(why->notes[i]);
     }
-    printf("]}\n");
+    printf("],\"lead\":");
+    text_json_print(why->lead);
+    printf("}\n");
 }
 
 static void print_explanation_text(const Orrery__Why *why)
 {
+    if (*why->lead)
+        printf("%s\n\n", why->lead);
     for (size_t i = 0; i < why->n_turns; i++) {
         const Orrery__Turn *turn = why->turns[i];
         char event[24];

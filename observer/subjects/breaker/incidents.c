@@ -16,9 +16,10 @@ struct service {
     uint32_t position, caller, callee; /* The client has position 0, and the chains follow it. */
     Breaker__State state;
     Breaker__Counted window;
-    uint32_t cause;              /* The incident that explains the latest slow or failed call. */
-    struct causes causes;        /* All of the faults behind that call. */
-    uint32_t tripped;            /* The incident in which the breaker opened. */
+    uint32_t cause;          /* The incident that explains the latest slow or failed call. */
+    struct causes causes;    /* All of the faults behind that call. */
+    struct causes opened_by; /* Those faults, and the settings that let them open the breaker. */
+    uint32_t tripped;        /* The incident in which the breaker opened. */
     uint64_t since_ns, until_ns; /* The start and the end of the cooldown. */
 };
 
@@ -127,12 +128,6 @@ static const struct outcome_type
     failed_requests = {SEVERITY_OF(FAILED), "Purchases through {subject} have failed",
                        .past = "a purchase through {subject} failed"};
 
-/* Failures grow with such a setting, so half of its value would have avoided most of them. */
-static struct causes causes_of_increase(const struct tracker *t, uint32_t node, const char *key)
-{
-    return causes_of_setting(t, node, key, 0, tracker_setting(t, node, key) / 2);
-}
-
 /* A call waits for every service behind its callee, up to the first one that is unreachable. */
 static struct causes causes_of_call(const struct tracker *t, uint32_t caller, uint32_t callee,
                                     uint64_t took_ns)
@@ -157,16 +152,40 @@ static struct causes causes_of_failed_call(const struct tracker *t, uint32_t cal
 {
     uint32_t last = t->now.node;
     struct causes causes = causes_of_call(t, last, callee, took_ns);
-    for (; node_bit(callee); last = callee, callee = service(t, callee)->callee)
+    double network_ns = 0;
+    for (; node_bit(callee); last = callee, callee = service(t, callee)->callee) {
         if (!set_has(tracker_reachable(t, last), callee))
             return causes;
+        network_ns += wait_estimate_ns(t, WAIT(last, node_bit(callee), tracker_ago(t, took_ns)));
+    }
     if (outcome == CALL(FAILED) && tracker_setting(t, last, "database_errors"))
         return causes_of_increase(t, last, "database_errors");
-    if (outcome != CALL(LATE) || causes.n)
+    if (outcome != CALL(LATE) || !(network_ns < (double)MILLISECONDS(UINT32_MAX)))
         return causes;
     uint32_t client = ((const struct story *)t->state)->client;
-    uint64_t needed_ms = tracker_setting(t, last, "database_ms") + 2 * took_ns / MILLISECONDS(1);
-    return causes_of_setting(t, client, "timeout_ms", needed_ms, UINT64_MAX);
+    uint64_t needed_ms =
+        tracker_setting(t, last, "database_ms") +
+        (causes.n ? took_ns + (uint64_t)network_ns : 2 * took_ns) / MILLISECONDS(1);
+    causes_merge(&causes, causes_of_setting(t, client, "timeout_ms", needed_ms, UINT64_MAX));
+    return causes;
+}
+
+/* A threshold is a cause if its earlier value would have kept the breaker closed. */
+static struct causes causes_of_opening(const struct tracker *t, const struct service *b)
+{
+    struct causes causes = b->causes;
+    uint32_t node = t->now.node, calls = b->window.calls;
+    if (!calls)
+        return causes;
+    causes_merge(&causes, causes_of_setting(t, node, "failure_rate_threshold",
+                                            b->window.failures * UINT64_C(100) / calls + 1, 100));
+    causes_merge(&causes, causes_of_setting(t, node, "slow_call_rate_threshold",
+                                            b->window.slow_calls * UINT64_C(100) / calls + 1, 100));
+    if (b->window.slow_calls > b->window.failures)
+        causes_merge(&causes,
+                     causes_of_setting(t, node, "slow_call_duration_threshold_ms",
+                                       b->window.took_ns / MILLISECONDS(1) + 1, UINT64_MAX));
+    return causes;
 }
 
 static void on_call_accepted(struct tracker *t, const void *trace)
@@ -352,8 +371,13 @@ static void on_breaker_transition(struct tracker *t, const void *trace)
     if (m->state == BREAKER__STATE__FORCED_OPEN && (x = current_request_incident(t)))
         outlook_say(&x->outlook, x->outlook.state,
                     "While a breaker is forced open, it rejects every call.");
+    if (b->state ==
+        BREAKER__STATE__CLOSED) /* The trial calls of a half-open breaker are too few. */
+        b->opened_by = causes_of_opening(t, b);
+    else if (!causes_cover(&b->opened_by, &b->causes))
+        b->opened_by = b->causes;
     if (m->state == BREAKER__STATE__OPEN && m->why != BREAKER__WHY__ORDERED)
-        outcome_report(t, &open_breaker, 0, b->causes);
+        outcome_report(t, &open_breaker, 0, b->opened_by);
     else if (m->state != BREAKER__STATE__HALF_OPEN)
         outcome_close(t, &open_breaker, node_bit(t->now.node), 0);
     b->state = m->state;
@@ -506,6 +530,7 @@ static const struct trace_handler traces[] = {
 const struct narrator breaker_narrator = {
     .state_size = sizeof(struct story),
     .traces = traces,
+    .modeled_settings = (const char *const[]){"failure_rate_threshold", NULL},
     .event = on_event,
     .added_node = "An added service gets no requests from a caller that is already running.",
     .keeps_removed_nodes = true,

@@ -77,6 +77,8 @@ static void on_event(struct tracker *t, const struct entry *e)
 {
     struct kafka_story *k = t->state;
     k->has_external_clients |= e->head.body == BODY(REQUEST) && e->head.instance == 1;
+    if (k->has_external_clients && set_has(t->members, e->node))
+        kafka_report_stalls(t, e);
     if (e->head.body == BODY(ORDER))
         on_command(t, e);
     else if (e->head.body == BODY(START))
@@ -219,6 +221,8 @@ static void update_leader(struct tracker *t, struct partition_story *p, const Ka
                                  ? incident_get(t, p->vacated_by)
                                  : kafka_cause_of_return(t, m->leader);
         p->failover = incident_id(x);
+        p->unclean_by = m->leader && !m->clean ? kafka_causes_of_unclean_election(t, p, m->leader)
+                                               : (struct causes){0};
         if (is_narrated(t->state, p)) {
             band_end_everywhere(t, p->leader, BAND(LEADING));
             if (x)

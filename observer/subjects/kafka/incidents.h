@@ -8,7 +8,7 @@
 enum { NARRATED_PARTITIONS = 32, NARRATED_BATCHES = 64, NARRATED_COMMANDS = 16 };
 enum { NARRATED_RANGES = 16, NARRATED_ATTEMPTS = 8, NARRATED_PROPOSALS = 256 };
 enum { OTHER_PARTITIONS = 256, TOPIC_NAME_SIZE = 250 };
-enum { NARRATED_GROUPS = 64, MEMBER_SLOTS = 1 << 14 };
+enum { NARRATED_TRANSACTIONS = 16, NARRATED_GROUPS = 64, MEMBER_SLOTS = 1 << 14 };
 /* For this long after a fault is repaired, the brokers may still react to it. */
 enum { AFTERMATH_MS = 5000 };
 
@@ -31,11 +31,14 @@ struct partition_story {
     uint32_t leader, reader;
     int32_t epoch;
     node_set in_sync, replicas;
-    uint32_t too_few;     /* The leader last rejected a write with this many in-sync replicas. */
-    node_set claimants;   /* The brokers that consider themselves the leader. */
-    node_set evicted;     /* In-sync replicas whose sessions have just ended. */
-    uint32_t vacated_by;  /* The incident that explains the next change of the leader. */
-    uint32_t failover;    /* The incident in which the partition last lost or changed its leader. */
+    uint32_t too_few;    /* The leader last rejected a write with this many in-sync replicas. */
+    node_set claimants;  /* The brokers that consider themselves the leader. */
+    node_set evicted;    /* In-sync replicas whose sessions have just ended. */
+    uint32_t vacated_by; /* The incident that explains the next change of the leader. */
+    uint32_t failover;   /* The incident in which the partition last lost or changed its leader. */
+    struct causes unclean_by; /* What led to the latest election, if that was unclean. */
+    struct causes deleted_by; /* What made retention delete the records below `deleted_to` early. */
+    int64_t deleted_to;
     const char *handover; /* That incident's step, until the new leader learns of its election. */
 };
 
@@ -56,7 +59,8 @@ struct broker_story {
     bool unanswered;       /* The heartbeats arrived during that time, but their replies did not. */
     uint64_t request_sent; /* The send event of the latest request that the broker has received. */
     uint32_t changed_by;   /* The incident in which the broker last went offline or registered. */
-    uint64_t absent_ns;    /* The time of the latest fault that took the broker out of service. */
+    struct causes fell_behind; /* Why the broker last left the in-sync replicas of a partition. */
+    uint64_t absent_ns; /* The time of the latest fault that took the broker out of service. */
 };
 
 struct batch_story {
@@ -95,6 +99,7 @@ struct kafka_client_story {
     uint32_t n_queued;
     uint32_t uses; /* A bit for each partition that the client reads or may write to. */
     int64_t processed[NARRATED_PARTITIONS]; /* The offset after the last processed record. */
+    struct causes hindered_by; /* What kept it from reading when retention last deleted records. */
     struct phrase member_id;
     char topic[TOPIC_NAME_SIZE];
     int64_t producer_id;
@@ -104,6 +109,13 @@ struct kafka_client_story {
     bool is_consumer;
     bool overran; /* The consumer last left its group because it exceeded its poll interval. */
     bool revoked; /* The consumer has given up a partition since its latest assignment. */
+};
+
+/* A transaction of an external client, which reports no events of its own. */
+struct open_transaction {
+    int64_t producer;
+    struct event_ref active; /* The ordinal is 0 if the slot is free. */
+    bool has_records, reported;
 };
 
 enum topic_setting { MIN_IN_SYNC, UNCLEAN_ELECTION, TOPIC_SETTINGS };
@@ -118,7 +130,13 @@ struct kafka_story {
         bool present;
         uint64_t value;
     } overrides[TOPIC_SETTINGS];
-    uint32_t minimum_set_by; /* The command that last changed min.insync.replicas. */
+    uint32_t unclean_set_by; /* The command that last allowed unclean elections for the topic. */
+    struct open_transaction transactions[NARRATED_TRANSACTIONS];
+    struct {
+        uint64_t client, ns;
+        uint32_t repeats;
+    } lookups[NODE_SET_SIZE]; /* Each broker's latest FindCoordinator request. */
+    uint32_t minimum_set_by;  /* The command that last changed min.insync.replicas. */
     struct {
         uint32_t incident;
         struct phrase result; /* Identifies the change that the command asks for. */
@@ -280,6 +298,15 @@ void kafka_report_member(struct tracker *t, uint32_t member, bool has_expired, u
 /* `error` is NULL if no response arrived. */
 void kafka_report_failed_write(struct tracker *t, const struct batch_story *b, const char *error);
 void kafka_report_successful_write(struct tracker *t, uint32_t partition);
+/* Call this before the partition is updated. */
+struct causes kafka_causes_of_unclean_election(const struct tracker *t,
+                                               const struct partition_story *p, uint32_t winner);
+struct causes kafka_causes_of_loss(const struct tracker *t, const struct partition_story *p,
+                                   uint32_t broker);
+void kafka_track_transaction(struct tracker *t, int64_t producer, bool is_open);
+void kafka_track_transactional_append(struct tracker *t, int64_t producer);
+/* Reports the stalls of external clients. Call this for every event of a broker. */
+void kafka_report_stalls(struct tracker *t, const struct entry *e);
 struct causes kafka_find_blockers(const struct tracker *t, node_set nodes);
 
 void kafka_describe_status(const struct tracker *t, const struct incident *x, struct outlook *o);

@@ -37,6 +37,7 @@ void kafka_narrate_abandoned_transaction(struct tracker *t, const void *trace)
 {
     const Kafka__Transaction *m = trace;
     const struct kafka_story *k = t->state;
+    kafka_track_transaction(t, m->producer, m->state == KAFKA__TRANSACTION__STATE__ONGOING);
     FOR_NODES (node, m->state == KAFKA__TRANSACTION__STATE__PREPARE_ABORT ? t->all : 0) {
         const struct kafka_client_story *c = &k->clients[node];
         const struct outage *down = &t->nodes[node].down;
@@ -258,6 +259,7 @@ void kafka_narrate_appended(struct tracker *t, const void *trace)
     if (!p || !is_offset(m->offset))
         return;
     p->ends[t->now.node] = m->offset + m->count;
+    kafka_track_transactional_append(t, m->producer);
     /* A batch without a sequence number is the marker that ends a transaction. */
     node_set *open = &p->uncommitted[t->now.node];
     FOR_NODES (node, k->transactional)

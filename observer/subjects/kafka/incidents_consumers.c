@@ -5,6 +5,7 @@
 #include "base/crc32c.h"
 #include "cluster/units.h"
 #include "consumer.pb-c.h"
+#include "incidents/harms.h"
 #include "kafka.pb-c.h"
 #include "worker.pb-c.h"
 
@@ -254,6 +255,17 @@ void kafka_narrate_worker_sent(struct tracker *t, const void *trace)
     on_record_processed(t, m->partition, m->n_offsets ? m->offsets[m->n_offsets - 1] : -1);
 }
 
+/* Returns why retention deleted the record at `offset` before the current node had read it. */
+static struct causes causes_of_skipping(const struct tracker *t, const struct partition_story *p,
+                                        int64_t offset)
+{
+    if (offset >= p->deleted_to)
+        return (struct causes){0};
+    struct causes causes = p->deleted_by;
+    causes_merge(&causes, current_client(t)->hindered_by);
+    return causes;
+}
+
 static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_t offset,
                                    bool committed)
 {
@@ -304,12 +316,43 @@ static void describe_resume_offset(struct tracker *t, uint32_t partition, int64_
         step_append(s, "With at-least-once processing, this can duplicate results.");
     ARROW(t, x, tracker_input(t), .step = "resumed");
     /* With transactions, a gap may be a marker. In a group, another member may have read it. */
-    if (reached && offset > reached && !k->transactional && !c->group)
+    if (reached && offset > reached && !k->transactional && !c->group) {
+        blame_loss(t, x, causes_of_skipping(t, &k->partitions[partition], reached));
         incident_harm_headline(x, step_add_harm(t, x, s->key, FACT(LOST), node_bit(t->now.node)),
                                "n%u skipped %s", t->now.node,
                                offset - reached > 1 ? "several records" : "a record");
+    }
     if (!x->has_result)
         kafka_set_result(t, x, CLAUSE("n%u resumed reading", t->now.node));
+}
+
+/* Remembers what made retention delete records early, and what kept each consumer from reading
+ * them in time. */
+static void track_retention(struct tracker *t, struct partition_story *p, const Kafka__Cleaned *m)
+{
+    struct kafka_story *k = t->state;
+    bool expired = m->why == KAFKA__CLEANED__WHY__TOO_OLD;
+    const char *key = expired ? "retention_ms" : "retention_bytes";
+    uint64_t limit = tracker_setting(t, p->leader, key);
+    p->deleted_to = m->offset + m->count;
+    p->deleted_by = (struct causes){0};
+    /* A record seems older if the leader's clock is ahead or its producer's clock is behind. Like a
+     * delay, that counts if it makes up a quarter of the limit. */
+    uint64_t age_ms = limit;
+    FOR_NODES (node, expired ? (k->producers | node_bit(p->leader)) & t->all : 0) {
+        int64_t skew_ms = tracker_clock_skew_ns(t, node) / (int64_t)MILLISECONDS(1);
+        skew_ms = node == p->leader ? skew_ms : -skew_ms;
+        if (skew_ms <= 0 || (uint64_t)skew_ms < limit / 4)
+            continue;
+        causes_merge(&p->deleted_by, causes_of_skew(t, node, node == p->leader, t->now.ns));
+        age_ms = limit + (uint64_t)skew_ms;
+    }
+    causes_merge(&p->deleted_by, causes_of_setting(t, p->leader, key, age_ms + 1, UINT64_MAX));
+    FOR_NODES (node, t->all & ~t->members & ~k->producers) {
+        struct causes *hindrance = &k->clients[node].hindered_by;
+        *hindrance = causes_of_wait(t, WAIT(p->leader, node_bit(node), t->now.ns));
+        causes_merge(hindrance, causes_of_setting(t, node, "paused", false, false));
+    }
 }
 
 /* Reports a tombstone that expired while a fault kept a consumer from reading it. */
@@ -317,8 +360,12 @@ void kafka_narrate_cleaned(struct tracker *t, const void *trace)
 {
     const Kafka__Cleaned *m = trace;
     struct kafka_story *k = t->state;
-    const struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
-    if (!p || p->leader != t->now.node || m->why != KAFKA__CLEANED__WHY__DELETED)
+    struct partition_story *p = kafka_find_partition(t, m->topic, m->partition);
+    if (!p || p->leader != t->now.node || !is_offset(m->offset))
+        return;
+    if (m->why == KAFKA__CLEANED__WHY__TOO_OLD || m->why == KAFKA__CLEANED__WHY__TOO_MUCH)
+        track_retention(t, p, m);
+    if (m->why != KAFKA__CLEANED__WHY__DELETED)
         return;
     FOR_NODES (node, t->all & ~k->producers & ~k->group) {
         const struct kafka_client_story *c = &k->clients[node];

@@ -3,6 +3,7 @@
 #include "subjects/kafka/incidents.h"
 
 #include "base/wire.h"
+#include "incidents/harms.h"
 #include "kafka.pb-c.h"
 
 static void add_range(struct partition_story *p, struct acknowledged_range range)
@@ -42,6 +43,7 @@ static void report_loss(struct tracker *t, struct partition_story *p,
                  COUNT(s->total, "record", "records"));
     incident_harm_headline(x, s, "The cluster lost %s",
                            COUNT(s->total, "acknowledged record", "acknowledged records"));
+    blame_loss(t, x, kafka_causes_of_loss(t, p, range.broker));
     if (!is_narrated(k, p)) {
         step_say(step_add_harm(t, x, "other topic", FACT(LOST), node_bit(range.broker)),
                  "The loss affected the topic %s.", TOPIC_NAME(kafka_topic_of(k, p)));
@@ -186,4 +188,6 @@ void kafka_narrate_truncation(struct tracker *t, const void *trace)
     step_say(s, "%s truncated %s that the new leader did not have.", NAMES(t, s->nodes),
              records.text);
     incident_harm_headline(x, s, "%s discarded %s", NAMES(t, s->nodes), records.text);
+    if (harms && x != failover && failover->loss_causes)
+        blame_loss(t, x, *failover->loss_causes);
 }

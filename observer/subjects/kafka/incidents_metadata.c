@@ -48,11 +48,14 @@ static void configure_topic(struct kafka_story *k, KafkaMetadata__Config **confi
                             uint32_t command)
 {
     uint64_t minimum = k->overrides[MIN_IN_SYNC].value;
+    uint64_t unclean = k->overrides[UNCLEAN_ELECTION].value;
     memset(k->overrides, 0, sizeof k->overrides);
     for (size_t i = 0; i < n; i++)
         override_setting(k, configs[i]->name, configs[i]->value);
     if (k->overrides[MIN_IN_SYNC].value != minimum)
         k->minimum_set_by = command;
+    if (k->overrides[UNCLEAN_ELECTION].value > unclean)
+        k->unclean_set_by = command;
     for (struct partition_story *p = k->partitions; p < k->partitions + NARRATED_PARTITIONS; p++)
         if (!p->leader || set_has(k->fenced, p->leader))
             p->vacated_by = k->overrides[UNCLEAN_ELECTION].value ? command : p->vacated_by;

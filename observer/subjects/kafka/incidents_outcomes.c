@@ -1,20 +1,35 @@
 /* Reports Kafka's outcomes: offline brokers, replicas that fall behind, and failed writes. */
 #include "subjects/kafka/incidents.h"
 
+#include "base/wire.h"
 #include "kafka.pb-c.h"
 
 #include <string.h>
+
+enum { IDLE_TRANSACTION_MS = 3000 };
+/* A client that has found its coordinator stops asking, so repeated lookups show that it has none.
+ */
+enum { LOOKUP_REPEATS_MIN = 3, LOOKUP_GAP_MS = 3000 };
+enum { API_KEY_AT = 4, FIND_COORDINATOR = 10 }; /* The key follows a request's length. */
 
 static const struct outcome_type
     no_controller = {SEVERITY_OF(BLOCKED), "The brokers have no controller", .shared = true},
     new_controller = {SEVERITY_OF(NOTICED), "{nodes} was elected as the controller", .shared = true,
                       .nature = OUTCOME_EVENT},
-    offline = {SEVERITY_OF(CHANGED), "{subject} {has|have} been marked offline", .shared = true,
-               .nature = OUTCOME_SILENCE},
+    offline = {SEVERITY_OF(CHANGED),
+               "The brokers missed heartbeats from {subject} and marked {it|them} offline",
+               .shared = true, .nature = OUTCOME_SILENCE},
     lagging = {SEVERITY_OF(CHANGED), "{subject} fell out of the in-sync replicas", .shared = true,
                .nature = OUTCOME_SILENCE},
     expired = {SEVERITY_OF(CHANGED), "{subject} {was|were} removed from the consumer group",
                .shared = true, .nature = OUTCOME_SILENCE},
+    idle_transaction = {SEVERITY_OF(BLOCKED),
+                        "A client has left a transaction open. Until the transaction ends or times "
+                        "out, read_committed consumers cannot read past its first record",
+                        .shared = true, .self_evident = true},
+    no_coordinator = {SEVERITY_OF(BLOCKED),
+                      "A client has no working coordinator for its consumer group or transaction",
+                      .shared = true},
     failed_write = {SEVERITY_OF(FAILED), "Writes from {nodes} have failed",
                     .nature = OUTCOME_REQUEST};
 
@@ -73,11 +88,15 @@ void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, no
     node_set before = p ? p->in_sync : 0, left = before & ~in_sync,
              joined = before ? in_sync & ~before : 0;
     uint64_t limit_ns = MILLISECONDS(tracker_setting(t, t->now.node, "replica_lag_time_max_ms"));
-    FOR_NODES (broker, p && p->leader == t->now.node ? left & ~p->evicted : 0)
-        outcome_report(
-            t, &lagging, broker,
-            causes_of_wait(t, WAIT(t->now.node, node_bit(broker), tracker_ago(t, limit_ns),
-                                   .timeout = "replica_lag_time_max_ms", .two_rounds = true)));
+    FOR_NODES (broker, p && p->leader == t->now.node ? left & ~p->evicted : 0) {
+        struct causes idle = causes_of_setting(t, broker, "replica_fetcher_enable", 1, 1);
+        struct wait wait = WAIT(t->now.node, node_bit(broker), tracker_ago(t, limit_ns),
+                                .timeout = "replica_lag_time_max_ms", .two_rounds = true);
+        outcome_report(t, &lagging, broker, idle.n ? idle : causes_of_wait(t, wait));
+    }
+    FOR_NODES (broker, in_sync ? left : 0)
+        ((struct kafka_story *)t->state)->brokers[broker].fell_behind =
+            causes_of_absence(t, node_bit(broker));
     FOR_NODES (broker, joined)
         outcome_close(t, &lagging, 0, broker);
     struct causes causes =
@@ -86,6 +105,103 @@ void kafka_report_in_sync(struct tracker *t, const struct partition_story *p, no
             : causes_of_absence(t, left ? left : (p ? p->replicas : t->members) & ~in_sync);
     if (causes.n)
         outcome_explain_event(t, causes);
+}
+
+struct causes kafka_causes_of_unclean_election(const struct tracker *t,
+                                               const struct partition_story *p, uint32_t winner)
+{
+    const struct kafka_story *k = t->state;
+    struct incident *command = incident_get(t, k->unclean_set_by);
+    struct causes causes = causes_of_absence(t, p->in_sync);
+    causes_merge(&causes, k->brokers[winner].fell_behind);
+    if (!is_narrated(k, p) || !k->overrides[UNCLEAN_ELECTION].present) {
+        uint32_t decider = k->monitor ? k->monitor : winner;
+        causes_merge(&causes,
+                     causes_of_setting(t, decider, "unclean_leader_election_enable", 0, 0));
+    } else if (command) {
+        command->action = clause_of("unclean elections were allowed for the topic");
+        causes_merge(&causes, causes_of_action(command));
+    }
+    return causes;
+}
+
+/* After a clean election, a record is missing only if its leader did not wait for the followers. */
+struct causes kafka_causes_of_loss(const struct tracker *t, const struct partition_story *p,
+                                   uint32_t broker)
+{
+    if (p->unclean_by.n)
+        return p->unclean_by;
+    struct causes causes = causes_of_setting(t, p->acting_leader, "replica_fetcher_enable", 1, 1);
+    if (causes.n)
+        causes_merge(&causes, causes_of_absence(t, node_bit(broker)));
+    return causes;
+}
+
+static struct open_transaction *find_transaction(struct kafka_story *k, int64_t producer)
+{
+    for (struct open_transaction *txn = k->transactions;
+         txn < k->transactions + NARRATED_TRANSACTIONS; txn++)
+        if (txn->active.ordinal && txn->producer == producer)
+            return txn;
+    return NULL;
+}
+
+void kafka_track_transaction(struct tracker *t, int64_t producer, bool is_open)
+{
+    struct kafka_story *k = t->state;
+    struct open_transaction *txn = find_transaction(k, producer);
+    outcome_close(t, &idle_transaction, 0, producer);
+    FOR_NODES (node, k->transactional)
+        is_open &= !k->clients[node].sent_ns || k->clients[node].producer_id != producer;
+    for (size_t i = 0; !txn && i < NARRATED_TRANSACTIONS; i++)
+        txn = k->transactions[i].active.ordinal ? NULL : &k->transactions[i];
+    if (txn)
+        *txn = is_open ? (struct open_transaction){producer, t->now, txn->has_records, false}
+                       : (struct open_transaction){0};
+}
+
+void kafka_track_transactional_append(struct tracker *t, int64_t producer)
+{
+    struct open_transaction *txn = find_transaction(t->state, producer);
+    if (!txn)
+        return;
+    txn->has_records = true;
+    kafka_track_transaction(t, producer, true);
+}
+
+static void report_repeated_lookup(struct tracker *t, const struct entry *request)
+{
+    struct kafka_story *k = t->state;
+    struct bytes frame = wire_bytes(request->head.payload, REQUEST_BODY);
+    uint32_t broker = t->now.node;
+    if (frame.len < API_KEY_AT + 2 || frame.base[API_KEY_AT] != 0 ||
+        frame.base[API_KEY_AT + 1] != FIND_COORDINATOR)
+        return;
+    bool repeats = k->lookups[broker].client == t->nodes[broker].client &&
+                   tracker_since(t, k->lookups[broker].ns) < MILLISECONDS(LOOKUP_GAP_MS);
+    k->lookups[broker].repeats = repeats ? k->lookups[broker].repeats + 1 : 0;
+    k->lookups[broker].client = t->nodes[broker].client;
+    k->lookups[broker].ns = t->now.ns;
+    struct causes causes =
+        causes_of_each_wait(t, WAIT(broker, k->voters, t->now.ns, .endless = true));
+    if (k->lookups[broker].repeats >= LOOKUP_REPEATS_MIN && causes.n)
+        outcome_report(t, &no_coordinator, 0, causes);
+}
+
+void kafka_report_stalls(struct tracker *t, const struct entry *e)
+{
+    struct kafka_story *k = t->state;
+    outcome_expire(t, &no_coordinator, MILLISECONDS(LOOKUP_GAP_MS));
+    if (e->head.body == BODY(REQUEST) && e->head.instance == 1)
+        report_repeated_lookup(t, e);
+    for (struct open_transaction *txn = k->transactions;
+         txn < k->transactions + NARRATED_TRANSACTIONS; txn++) {
+        if (!txn->has_records || txn->reported ||
+            tracker_since(t, txn->active.ns) < MILLISECONDS(IDLE_TRANSACTION_MS))
+            continue;
+        txn->reported = true;
+        outcome_report_overdue(t, &idle_transaction, txn->producer, txn->active);
+    }
 }
 
 void kafka_report_member(struct tracker *t, uint32_t member, bool has_expired, uint64_t silent_ns)

@@ -25,6 +25,7 @@ struct log_story {
     uint64_t first, image, in_pages;
     uint64_t appended_in; /* The input event that caused the latest record. */
     uint32_t checkpoint;  /* The incident of the command that started the current checkpoint. */
+    struct causes unsynced_by; /* The setting that let the latest reply precede its sync. */
     struct record records[RECORDS_MAX]; /* The latest records, by LSN. */
 };
 
@@ -83,7 +84,11 @@ static void on_event(struct tracker *t, const struct entry *e)
     struct bytes m = e->head.payload;
     if (e->head.body == BODY(REPLY)) {
         uint64_t lsn = log->appended_in == tracker_input(t) ? log->appended : log->durable;
-        log->acknowledged = lsn > log->acknowledged ? lsn : log->acknowledged;
+        if (lsn > log->acknowledged) {
+            log->acknowledged = lsn;
+            log->unsynced_by =
+                causes_of_setting(t, e->node, "sync", KV__SYNC__GROUP, KV__SYNC__EACH);
+        }
     } else if (e->head.body == BODY(START)) {
         log->first = log->image = log->in_pages = 0;
     } else if (e->head.body == BODY(RECOVERED) && wire_number(m, FIELD_LOG) == LOG_WAL) {
@@ -134,6 +139,12 @@ static void describe_loss(struct tracker *t, struct incident *x, uint64_t writes
     step_say(s, "After recovery, %s %s missing %s.", NAMES(t, s->nodes),
              agree(s->nodes, "was", "were"), lost.text);
     incident_harm_headline(x, s, "%s lost %s", NAMES(t, s->nodes), lost.text);
+    const struct log_story *log = node_log_state(t, t->now.node);
+    struct causes causes = causes_of_action(incident_get(t, t->nodes[t->now.node].down.fault));
+    if (!log->unsynced_by.n)
+        return;
+    causes_merge(&causes, log->unsynced_by);
+    blame_loss(t, x, causes);
 }
 
 static void describe_recovery(struct tracker *t, struct incident *x, const Kv__RecoveryDone *m,

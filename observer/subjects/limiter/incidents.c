@@ -5,6 +5,7 @@
 #include "incidents/narrator.h"
 #include "limiter.pb-c.h"
 
+#include <math.h>
 #include <strings.h>
 
 #define DECISION(outcome) LIMITER__OUTCOME__##outcome
@@ -171,11 +172,15 @@ static void summarize_burst(const struct tracker *t, struct incident *x, const s
                         checked == 1 ? "" : "s");
 }
 
+static struct phrase format_rate(const Limiter__Rule *rule)
+{
+    return phrase_of("%" PRIu64 " every %s", rule->count,
+                     rule->period_ns == MILLISECONDS(1000) ? "second" : DURATION(rule->period_ns));
+}
+
 static void append_limit(struct incident_step *s, const Limiter__Decision *m)
 {
-    struct phrase rate = phrase_of(
-        "%" PRIu64 " every %s", m->rule->count,
-        m->rule->period_ns == MILLISECONDS(1000) ? "second" : DURATION(m->rule->period_ns));
+    struct phrase rate = format_rate(m->rule);
     if (m->reason == LIMITER__REASON__NO_ROOM)
         step_append(s, "It had no room to track another key.");
     else if (m->algorithm == LIMITER__ALGORITHM__TOKEN_BUCKET)
@@ -258,6 +263,37 @@ static bool waited_for_repair(struct tracker *t, const struct incident *x)
            find_reconnecting_repair(t, t->now.node, node_bit(receive.head.peer), x->root.ns) == x;
 }
 
+static const struct outcome_type over_limit = {
+    SEVERITY_OF(FAILED), "{nodes} {rejects|reject} the requests that exceed the limit",
+    .past = "{nodes} rejected the requests that exceeded the limit"};
+
+/* The tracker keeps the bits of a fractional setting, which sort like the positive numbers do. */
+union fraction {
+    double value;
+    uint64_t bits;
+};
+
+/* Rejecting a burst is routine, but a change that puts the steady load over the limit is a cause.
+ */
+static void report_overload(struct tracker *t, const Limiter__Decision *m)
+{
+    uint32_t node = t->now.node;
+    double window_s = (double)tracker_setting(t, node, "window_ms") / 1000;
+    double limit = (double)tracker_setting(t, node, "limit");
+    union fraction load = {.bits = tracker_setting(t, SOURCE, "load")};
+    double offered = load.value * window_s;
+    outcome_expire(t, &over_limit, MILLISECONDS(EVIDENCE_MS));
+    if (m->outcome != DECISION(REFUSED) || m->client || !(offered > limit && offered < UINT32_MAX))
+        return;
+    union fraction allowed = {.value = limit / window_s};
+    struct causes causes = causes_of_setting(t, SOURCE, "load", 0, allowed.bits);
+    causes_merge(&causes, causes_of_setting(t, node, "limit", (uint64_t)ceil(offered), UINT64_MAX));
+    causes_merge(&causes,
+                 causes_of_setting(t, node, "window_ms", 1, (uint64_t)(1000 * limit / load.value)));
+    if (causes.n)
+        outcome_report(t, &over_limit, 0, causes);
+}
+
 static void on_decision(struct tracker *t, const void *trace)
 {
     const Limiter__Decision *m = trace;
@@ -267,6 +303,7 @@ static void on_decision(struct tracker *t, const void *trace)
         return;
     }
     outcome_close(t, &outcome_no_answer, node_bit(t->now.node), m->owner);
+    report_overload(t, m);
     ((struct story *)t->state)->queued[t->now.node] += m->outcome == DECISION(DELAYED);
     struct incident *x = incident_get(t, t->latest);
     bool changed =
@@ -283,6 +320,13 @@ static void on_decision(struct tracker *t, const void *trace)
              agree(s->nodes, "", "a total of "), COUNT(s->count, "request", "requests"),
              changed ? "after the change" : "that had been sent before the repair",
              s->total ? PHRASE("%" PRIu64, s->total) : "none");
+    /* The step's `index` and `term` hold the limit, for as long as all decisions agree on it. */
+    bool same =
+        m->rule && (s->count == 1 || (s->index == m->rule->count && s->term == m->rule->period_ns));
+    s->index = same ? m->rule->count : 0;
+    s->term = same ? m->rule->period_ns : 0;
+    if (same && s->total && !t->in_task)
+        step_append(s, "The limit is %s.", format_rate(m->rule).text);
 }
 
 static void on_release(struct tracker *t, const void *trace)

@@ -118,6 +118,13 @@ void quorum_on_hint_expired(struct tracker *t, const void *trace)
     w->lost = true;
     describe_expiry(t, incident_get(t, w->incident), w->node, DATA(m->key));
     describe_expiry(t, x, w->node, DATA(m->key));
+    struct causes causes = causes_of_wait(t, WAIT(t->now.node, node_bit(m->owner), w->sent_ns));
+    causes_merge(&causes,
+                 causes_of_setting(t, t->now.node, "hint_window_ms",
+                                   2 * tracker_since(t, w->sent_ns) / MILLISECONDS(1), UINT64_MAX));
+    causes_merge(&causes, causes_of_setting(t, w->node, "sloppy", false, false));
+    blame_loss(t, incident_get(t, w->incident), causes);
+    blame_loss(t, x, causes);
 }
 
 /* Version numbers do not order concurrent writes, so look for the write itself. */

@@ -236,7 +236,9 @@ static void on_candidacy(struct tracker *t, const void *trace)
     server->term = m->pre ? m->term - 1 : m->term;
     x = incident_get(t, server->campaign);
     struct incident_step *s = x && !m->pre ? step_find_for_update(x, "retry") : NULL;
-    if (s && s->minor && s->nodes == node_bit(t->now.node) && s->last_ns == server->timed_out.ns)
+    /* A candidacy that follows a pre-vote has collected a majority, so it is not a failed one. */
+    if (s && s->minor && s->nodes == node_bit(t->now.node) && s->last_ns == server->timed_out.ns &&
+        tracker_input(t) < server->timed_out.ordinal)
         step_append(s, "Its term rose to %" PRIu64 ".", m->term);
 }
 

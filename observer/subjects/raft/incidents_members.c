@@ -140,6 +140,7 @@ void raft_narrate_membership(struct tracker *t, const void *trace)
     r->servers[node].configuration = c;
     r->committed = m->committed && c.index > r->committed.index ? c : r->committed;
     r->no_majority = !raft_electable_nodes(t);
+    outcome_close(t, &raft_not_a_member, configured_nodes(r), 0);
     struct incident *x = unfinished_incident(t, r->reconfiguration);
     if (!x || node != r->leader || !set_has(r->leading, node))
         return;

@@ -5,6 +5,11 @@ enum { FAILED_CAMPAIGNS_MIN = 3, UNSTABLE_ELECTIONS_MIN = 3, STABLE_MS = 5000 };
 
 const struct outcome_type raft_failed_transfer = {
     SEVERITY_OF(CHANGED), "The leadership transfer to {subject} failed", .nature = OUTCOME_EVENT};
+const struct outcome_type raft_not_a_member = {
+    SEVERITY_OF(FAILED),
+    "Requests through {nodes} have failed, because {it is not a member|they are not members} of "
+    "the Raft group",
+    .self_evident = true};
 const struct outcome_type raft_no_leader = {SEVERITY_OF(BLOCKED), "There is no leader",
                                             .shared = true, .past = "there was no leader"};
 static const struct outcome_type
@@ -12,6 +17,9 @@ static const struct outcome_type
                    .nature = OUTCOME_SILENCE},
     failed_campaign = {SEVERITY_OF(NOTICED), "{nodes} cannot win an election", .shared = false},
     stepped_down = {SEVERITY_OF(NOTICED), "{nodes} stepped down", .nature = OUTCOME_EVENT},
+    disrupted = {SEVERITY_OF(CHANGED), "{nodes} had to step down although it still had a majority",
+                 .nature = OUTCOME_EVENT,
+                 .past = "{nodes} had to step down although it still had a majority"},
     unstable = {SEVERITY_OF(BLOCKED), "The nodes keep holding elections", .shared = true,
                 .past = "the nodes kept holding elections"};
 
@@ -97,6 +105,23 @@ void raft_report_timeout(struct tracker *t, struct raft_group group, const Raft_
     outcome_report(t, group.leaderless, 0, causes);
 }
 
+/* A pre-vote fails, and so leaves the term alone, as long as a majority hears from the leader. */
+static void report_disruption(struct tracker *t, struct raft_group group, struct causes causes)
+{
+    struct causes setting = {0};
+    node_set doubters = 0;
+    FOR_NODES (voter, group.voters)
+        if (outcome_causes(t, &lost_leader, node_bit(voter), t->now.node).n) {
+            doubters |= node_bit(voter);
+            causes_merge(&setting, causes_of_setting(t, voter, "pre_vote", true, true));
+        }
+    if (!setting.n || group.leader != t->now.node ||
+        2 * set_size(doubters) >= set_size(group.voters))
+        return;
+    causes_merge(&causes, setting);
+    outcome_report(t, &disrupted, 0, causes);
+}
+
 void raft_report_step_down(struct tracker *t, struct raft_group group, const Raft__SteppedDown *m,
                            uint64_t timeout_ns)
 {
@@ -109,8 +134,23 @@ void raft_report_step_down(struct tracker *t, struct raft_group group, const Raf
         return;
     }
     struct causes rival = outcome_causes(t, &lost_leader, node_bit(m->from), t->now.node);
-    if (rival.n)
-        outcome_report(t, &stepped_down, 0, rival);
+    if (!rival.n)
+        return;
+    outcome_report(t, &stepped_down, 0, rival);
+    report_disruption(t, group, rival);
+}
+
+/* A leader that is still running is replaced only once it has lost its majority, which may have
+ * taken several faults. */
+static struct causes causes_of_deposal(const struct tracker *t, struct raft_group group,
+                                       node_set supporters)
+{
+    struct causes causes = {0};
+    FOR_NODES (former, group.voters & tracker_running(t) & ~supporters)
+        if (outcome_causes(t, &lost_leader, supporters, former).n)
+            causes_merge(&causes, raft_causes_of_no_majority(
+                                      t, group, WAIT(former, 0, t->now.ns, .endless = true)));
+    return causes;
 }
 
 /* Collects the causes of the latest elections, if they came in quick succession. */
@@ -138,9 +178,12 @@ void raft_report_election(struct tracker *t, struct raft_group group, const Raft
         causes = outcome_causes(t, &lost_leader, supporters, ANY_SUBJECT);
     if (!causes.n) /* The winner may have voted for a candidate that lost. */
         causes = outcome_causes(t, &lost_leader, tracker_reachable(t, t->now.node), ANY_SUBJECT);
+    causes_merge(&causes, causes_of_deposal(t, group, supporters));
+    causes_merge(&causes, outcome_causes(t, &disrupted, t->all, 0));
     const struct outcome_type *ended[] = {
-        &lost_leader,  &failed_campaign,     &stepped_down,         group.leaderless,
-        group.elected, &outcome_failed_read, &outcome_failed_write, &raft_failed_transfer};
+        &disrupted,           &lost_leader,          &failed_campaign,
+        &stepped_down,        group.leaderless,      group.elected,
+        &outcome_failed_read, &outcome_failed_write, &raft_failed_transfer};
     for (size_t i = 0; i < sizeof ended / sizeof(struct outcome_type *); i++)
         outcome_close(t, ended[i], t->all, ANY_SUBJECT);
     if (!causes.n)

@@ -13,7 +13,7 @@ struct raft_group {
     const struct outcome_type *leaderless, *elected;
 };
 
-extern const struct outcome_type raft_no_leader, raft_failed_transfer;
+extern const struct outcome_type raft_no_leader, raft_not_a_member, raft_failed_transfer;
 
 /* Returns why the waiter has not heard from a majority, or why no voter has if the waiter is 0. */
 struct causes raft_causes_of_no_majority(const struct tracker *t, struct raft_group group,

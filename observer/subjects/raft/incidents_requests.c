@@ -141,8 +141,11 @@ void raft_explain_failure(struct tracker *t, struct incident *x)
     struct raft_story *r = t->state;
     if (!tracker_input_is(t, BODY(WAKE)))
         return; /* The error is not a timeout. */
-    outcome_report(t, x->reads ? &outcome_failed_read : &outcome_failed_write, 0,
-                   causes_of_timeout(t, x->root.ns));
+    if (set_has(configured_nodes(r), t->now.node))
+        outcome_report(t, x->reads ? &outcome_failed_read : &outcome_failed_write, 0,
+                       causes_of_timeout(t, x->root.ns));
+    else
+        outcome_report(t, &raft_not_a_member, 0, (struct causes){0});
     request_explain(x, CLAUSE("%s within %s",
                               x->reads ? "it could not rule out a stale read"
                               : x->outcome == OUTCOME(UNKNOWN) || set_has(r->leading, t->now.node)

@@ -5,12 +5,16 @@
 /* Every participant is in doubt for a moment, which blocks nothing. */
 enum { LASTING_DOUBT_MS = 1500 };
 enum { LOCK_CHAIN_MAX = 8 };
+enum { RECENT_VETO_MS = 5000 };
 
 static const struct outcome_type
     in_doubt = {SEVERITY_OF(BLOCKED),
                 "{nodes} {is|are} in doubt and cannot release {its|their} locks", .shared = false},
     aborted = {SEVERITY_OF(FAILED), "Transactions that need {subject} have aborted",
                .past = "a transaction that needed {subject} aborted"},
+    overdrawn = {SEVERITY_OF(FAILED),
+                 "Participants vote no on payments that would overdraw an account", .shared = true,
+                 .past = "participants voted no on a payment that would overdraw an account"},
     held_lock = {SEVERITY_OF(CHANGED),
                  "A transaction is waiting for a lock that the client {subject} has not released",
                  .shared = true};
@@ -69,6 +73,21 @@ void twopc_review_lock_waits(struct tracker *t)
         twopc_report_lock_wait(t, txn);
 }
 
+/* An occasional overdraft is routine, so only a change that makes it likely opens an outcome. */
+static void report_overdraft(struct tracker *t, const struct transaction *txn,
+                             const Twopc__Decided *m)
+{
+    outcome_expire(t, &overdrawn, MILLISECONDS(RECENT_VETO_MS));
+    struct causes causes = causes_of_increase(t, txn->client, "most");
+    bool overdraws = false;
+    for (const struct change *c = txn->changes; c < txn->changes + txn->n_changes; c++)
+        overdraws |= *c->balance == '-';
+    if (m->why != TWOPC__REASON__VOTED_NO || !overdraws || !causes.n)
+        return;
+    outcome_report(t, &overdrawn, 0, causes);
+    twopc_describe_decision(t, incident_get(t, causes.all->incident), "overdraft", txn, m);
+}
+
 void twopc_report_decision(struct tracker *t, const struct transaction *txn,
                            const Twopc__Decided *m)
 {
@@ -78,6 +97,7 @@ void twopc_report_decision(struct tracker *t, const struct transaction *txn,
     outcome_close(t, &held_lock, 0, txn->client);
     if (holder)
         outcome_close(t, &held_lock, 0, holder->client);
+    report_overdraft(t, txn, m);
     node_set silent = twopc_silent_nodes(txn, m);
     struct causes all = {0};
     FOR_NODES (node, silent) {

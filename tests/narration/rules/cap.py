@@ -33,6 +33,7 @@ scenario = Scenario(
         "cap 1 0 slow mode=always; 300; clock n1 --skew 9s; isolate n1; 10; ask n1 SET y 1; 10; ask n2 SET y 2; 200; heal; 1500",
         "cap 1 0 slow mode=primary; 300; do n7 ask n5,n5 SET y 1; 900",
         "cap 1 3 slow; 300; ask n1 GET y; 150; pause n1; 1500; resume n1; 100",
+        "cap 1 1 slow; 300; ask n1 SET x 1; 300; ask n1 SET y 2; 300; disk n1 --corrupt; restart n1; 300; disk n1 --repair; restart n1; 300",
         "cap 1 1 slow; 300; disk n1 --fail-sync; ask n1 SET y 1; 100; disk n1 --repair; restart n1; 100; ask n1 SET y 2; 100",
         "cap 1 0 slow; 300; do n6 ask n6 GET x; 10; set n6 nodes=n6; 4000",
         "cap 1 0 slow; 300; add; 300; ask n8 SET x 1; 1000; remove n1,n2; 100; kill n3; 1500",

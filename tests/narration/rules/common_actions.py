@@ -170,11 +170,14 @@ def healed(s, actor, nodes, subject):
     assert set(command(s, "heal", actor).nodes) == (nodes or subject or set())
 
 
-@rules.past(f"{ACTOR} {{repaired|filled|made writes fail on|made syncs fail on}} the disk[s] of {{nodes}}")
+@rules.past(f"{ACTOR} {{repaired|filled|made writes fail on|made syncs fail on|corrupted a stored record on}} the disk[s] of {{nodes}}")
 def disk_command(s, actor, did, nodes):
     m = command_to(s, "disk", nodes, actor)
     assert {"repaired": m.well or m.slow_ns == 0, "filled": m.full, "made writes fail on": m.eio, "made syncs fail on": m.sync_fails,
-            "damaged": m.eio or m.sync_fails, "slowed down": m.slow_ns}[did]
+            "corrupted a stored record on": m.corrupt, "damaged": m.eio or m.sync_fails or m.corrupt, "slowed down": m.slow_ns}[did]
+
+
+rules.timeless("A node verifies its records only when it starts")
 
 
 @rules.past("{nodes} still needed a restart")

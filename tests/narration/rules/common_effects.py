@@ -98,9 +98,19 @@ def unsynced(s, nodes, count):
     assert all(losses) and sum(losses) == count
 
 
-@rules.past("{nodes} shut down, because (it|they) could not write to the disk", "{nodes} shut down after a disk error", "{nodes} was restarted, but then shut down")
+@rules.past("{nodes} shut down[ again], because (it|they) could not write to the disk", "{nodes} shut down after a disk error", "{nodes} was restarted, but then shut down")
 def disk_error(s, nodes):
     assert nodes <= {e.node for e in s.since("exit", signal=0) if e.code and s.run.world(e).disks.get(e.node)}
+
+
+@rules.past("{nodes} shut down[ again], because (it|they) found a stored record with a wrong checksum")
+def found_corruption(s, nodes):
+    assert nodes <= {e.node for e in s.since("exit", signal=0) if s.run.world(e).disks[e.node].get("corrupt") and "damaged" in e.words[-1]}
+
+
+@rules.past('Its last message was "{text}"')
+def last_message(s, text):
+    assert s.root.words[-1].startswith(text)
 
 
 @rules.past("{node} stopped unexpectedly", "The process of {node} ended with [exit ]{signal|code} {count}, without a command from Orrery")

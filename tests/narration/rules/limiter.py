@@ -223,6 +223,11 @@ def checked(s, nodes, count, which, rejected):
     assert nodes_of(found[:count]) == nodes and rejected == sum(e.outcome == "REFUSED" for e in found[:count])
 
 
+@rules.past("The limit is {count} every (second|{duration})")
+def common_limit(s, count, period):
+    assert any(e.rule.count == count and (period or 1e9) == e.rule.period_ns for e in checks(s, on=set(s.step.nodes)))
+
+
 @rules.past("{node} lost {count} queued request[s]")
 def lost_queue(s, node, count):
     start = s.run.events("start", None, s.root, on=node)[-1]
