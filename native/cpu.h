@@ -24,6 +24,8 @@ void cpu_set_result(struct thread *t, long result);
 void cpu_repeat_call(struct thread *t);
 /* Prepares the child of a clone() call, and returns the call's pointer to the child's ID. */
 uint32_t *cpu_clone(struct thread *child, const struct thread *parent, const struct call *c);
+/* Hashes the registers and the stack. A loop that repeats this hash is making no progress. */
+uint64_t cpu_hash_state(const struct thread *t);
 
 bool cpu_is_on_signal_stack(const struct thread *t);
 void cpu_enter_handler(struct thread *t, const struct signal_action *action, const siginfo_t *info);

@@ -140,7 +140,7 @@ static long transfer_emulated(struct thread *t, enum file_kind kind, const struc
                         parts[i].iov_len);
     }
     if (kind == FILE_OUTPUT)
-        t->polls = t->pauses = 0;
+        t->polls = 0;
     return (long)total;
 }
 

@@ -1,9 +1,9 @@
 /* The parent process forks one child for each incarnation of the node. It never loads the program
  * and never reads a step, so every child starts from the same state. */
+#include "cluster/native_launcher.h"
 #include "cpu.h"
 #include "files.h"
 #include "loader.h"
-#include "sim/program/native_launcher.h"
 #include "steps.h"
 #include "world.h"
 

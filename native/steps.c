@@ -6,7 +6,7 @@
  * ahead of the simulator's clock. */
 #include "steps.h"
 
-#include "sim/program/native_launcher.h"
+#include "cluster/native_launcher.h"
 #include "world.h"
 
 #include <inttypes.h>

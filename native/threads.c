@@ -52,16 +52,30 @@ struct thread *thread_find(int id)
     return NULL;
 }
 
-/* A thread that keeps polling may be waiting for the clock, which stands still while it runs. The
- * pauses grow longer, because each of them costs a step. */
+/* Finds a cycle with Brent's algorithm, which saves a state at doubling intervals. */
+static bool repeats_poll(struct thread *t, int polls_before)
+{
+    const uint64_t hash = cpu_hash_state(t);
+    if (polls_before > 0 && hash == t->poll_hash)
+        return true;
+    if ((polls_before ^ t->polls) > polls_before) /* The count has passed a power of two. */
+        t->poll_hash = hash;
+    return false;
+}
+
+/* A thread that keeps polling may be waiting for the clock, which stands still while it runs. After
+ * its first pause, it is paused again as soon as it only repeats itself. The pauses grow longer,
+ * because each of them costs a step. */
 void thread_count_poll(struct thread *t, enum poll_weight weight)
 {
+    const int before = t->polls;
     t->polls += (int)weight;
-    if (t->polls < POLLS_BEFORE_PAUSE)
+    if (t->pauses == 0 ? t->polls < POLLS_BEFORE_PAUSE
+                       : t->polls < POLLS_BETWEEN_PAUSES && !repeats_poll(t, before))
         return;
     int pause_ms = 1 + t->pauses / PAUSES_PER_EXTRA_MS;
     t->pauses += pause_ms < PAUSE_MS_MAX;
-    t->polls = POLLS_BEFORE_PAUSE - POLLS_BETWEEN_PAUSES;
+    t->polls = 0;
     t->state = THREAD_POLLING;
     t->woken = false;
     t->deadline = world.now + pause_ms * MILLISECOND;

@@ -31,6 +31,7 @@ struct thread {
     enum thread_state state;
     int id;
     char name[16];
+    uintptr_t stack_base;    /* The stack pointer with which the thread started. */
     uint32_t *clear_on_exit; /* The futex on which pthread_join() waits. */
 
     int64_t deadline; /* When a waiting or polling thread continues at the latest. */
@@ -40,7 +41,9 @@ struct thread {
     uint32_t futex_bits;
     uint64_t futex_ticket;
 
-    int polls, pauses; /* These are counted since the thread last waited or sent a message. */
+    int pauses;         /* These are counted since the thread last waited. */
+    int polls;          /* These are counted since its last wait, pause or message. */
+    uint64_t poll_hash; /* Its state at one of those polls. */
     struct {
         uint64_t state_hash, period, epoch;
     } spin;

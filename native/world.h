@@ -37,7 +37,7 @@ struct world {
     int pid;
     char executable[PATH_MAX];
     char *main_stack;        /* The lowest address of the first thread's stack. */
-    bool probing, debugging; /* See sim/program/native_launcher.h. */
+    bool probing, debugging; /* See cluster/native_launcher.h. */
 };
 
 extern struct world world;

@@ -2,11 +2,12 @@
  * saved registers of a thread, which take effect when the thread is resumed. A signal frame has the
  * kernel's layout, because Go and Java read and modify the context that their handlers receive. */
 #include "cpu.h"
+#include "world.h"
 
 #include <sched.h>
 #include <string.h>
 
-enum { SYSCALL_INSTRUCTION_SIZE = 2 };
+enum { SYSCALL_INSTRUCTION_SIZE = 2, HASHED_STACK_MAX = 32 << 10 };
 
 struct signal_frame {
     ucontext_t context;
@@ -38,10 +39,34 @@ uint32_t *cpu_clone(struct thread *child, const struct thread *parent, const str
 {
     child->registers = parent->registers;
     child->registers.general[REG_RSP] = c->arg[1].number;
+    child->stack_base = c->arg[1].size;
     if (c->arg[0].number & CLONE_SETTLS)
         child->registers.thread_pointer = c->arg[4].size;
     cpu_set_result(child, 0);
     return c->arg[3].pointer;
+}
+
+static uint64_t hash_words(uint64_t hash, const void *start, size_t size)
+{
+    for (const uint64_t *word = start; size >= sizeof *word; word++, size -= sizeof *word) {
+        uint64_t state = hash ^ *word;
+        hash = random_next(&state);
+    }
+    return hash;
+}
+
+/* A thread that is far from its stack's base may be on a coroutine's stack. Only the page of the
+ * stack pointer is then certain to be mapped. */
+uint64_t cpu_hash_state(const struct thread *t)
+{
+    const struct _libc_fpstate *vectors = (const void *)t->registers.vectors;
+    const uintptr_t top = (uintptr_t)t->registers.general[REG_RSP] & ~(sizeof(uint64_t) - 1);
+    const size_t offset = top % PAGE_BYTES, depth = t->stack_base - top;
+    const size_t below = offset < RED_ZONE_BYTES ? offset : RED_ZONE_BYTES;
+    const size_t above = depth <= HASHED_STACK_MAX ? depth : PAGE_BYTES - offset;
+    uint64_t hash = hash_words(0, t->registers.general, (REG_EFL + 1) * sizeof(greg_t));
+    hash = hash_words(hash, vectors->_xmm, sizeof vectors->_xmm);
+    return hash_words(hash, (const void *)(top - below), below + above);
 }
 
 bool cpu_is_on_signal_stack(const struct thread *t)

@@ -6,16 +6,16 @@
  * therefore always parked in the cycle's state with the lowest hash, and a thread that turns out
  * not to be spinning continues without any effect on the scheduler.
  *
- * A state consists of the registers and the top of the stack. A loop that counts its turns never
+ * A state consists of the registers and the stack. A loop that counts its turns never
  * repeats a state, so it runs until it ends or reaches the simulator's limit. */
 #include "x86_64/spin.h"
 
+#include "cpu.h"
 #include "steps.h"
-#include "world.h"
 
 #include <sys/time.h>
 
-enum { TICK_US = 4000, PERIOD_MAX = 3000, STACK_BYTES_HASHED = 256 };
+enum { TICK_US = 4000, PERIOD_MAX = 3000 };
 
 enum phase {
     PHASE_OFF,
@@ -33,28 +33,6 @@ static struct search {
 
 static uint64_t quiet_ticks;
 
-static uint64_t hash_words(uint64_t hash, const void *start, size_t size)
-{
-    for (const uint64_t *word = start; size > 0; word++, size -= sizeof *word) {
-        uint64_t state = hash ^ *word;
-        hash = random_next(&state);
-    }
-    return hash;
-}
-
-static uint64_t hash_state(const struct thread *t)
-{
-    const struct _libc_fpstate *vectors = (const void *)t->registers.vectors;
-    /* Only the page of the stack pointer is certain to be mapped. */
-    const uintptr_t top = (uintptr_t)t->registers.general[REG_RSP] & ~(sizeof(uint64_t) - 1);
-    const size_t offset = top % PAGE_BYTES, rest = PAGE_BYTES - offset;
-    const size_t below = offset < RED_ZONE_BYTES ? offset : RED_ZONE_BYTES;
-    const size_t above = rest < STACK_BYTES_HASHED ? rest : STACK_BYTES_HASHED;
-    uint64_t hash = hash_words(0, t->registers.general, (REG_EFL + 1) * sizeof(greg_t));
-    hash = hash_words(hash, vectors->_xmm, sizeof vectors->_xmm);
-    return hash_words(hash, (const void *)(top - below), below + above);
-}
-
 void spin_start_timer(void)
 {
     (void)setitimer(ITIMER_VIRTUAL, &(struct itimerval){{0, TICK_US}, {0, TICK_US}}, NULL);
@@ -68,7 +46,7 @@ void spin_on_tick(const struct thread *t)
         return;
     steps_flush(); /* The step may never end, and its log would then be lost. */
     search = (struct search){
-        .phase = PHASE_FIND_CYCLE, .first_hash = hash_state(t), .lowest_hash = UINT64_MAX};
+        .phase = PHASE_FIND_CYCLE, .first_hash = cpu_hash_state(t), .lowest_hash = UINT64_MAX};
 }
 
 static void begin_phase(enum phase phase)
@@ -113,11 +91,11 @@ void spin_on_instruction(struct thread *t)
 {
     search.steps++;
     if (search.phase == PHASE_FIND_CYCLE)
-        find_cycle(hash_state(t));
+        find_cycle(cpu_hash_state(t));
     else if (search.phase == PHASE_CONFIRM_CYCLE)
-        confirm_cycle(hash_state(t));
+        confirm_cycle(cpu_hash_state(t));
     else if (search.phase != PHASE_OFF)
-        park_at_lowest_hash(t, hash_state(t));
+        park_at_lowest_hash(t, cpu_hash_state(t));
 }
 
 void spin_on_resume(struct thread *t)

@@ -151,6 +151,7 @@ void cpu_run(uintptr_t entry, uintptr_t stack)
     running = thread_new();
     running->registers.general[REG_RIP] = (greg_t)entry;
     running->registers.general[REG_RSP] = (greg_t)stack;
+    running->stack_base = stack;
     instructions_trap();
     if (!world.debugging) /* gdb would take the single steps for its own. */
         spin_start_timer();

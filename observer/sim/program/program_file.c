@@ -1,6 +1,6 @@
 #include "sim/program/program_file.h"
 
-#include "sim/program/native_launcher.h"
+#include "cluster/native_launcher.h"
 
 #include <elf.h>
 #include <fcntl.h>

@@ -1,15 +1,16 @@
 /* Explains failures by what the programs wrote to stderr: events that Orrery could not recognize,
- * warnings, and exceptions that did not end the process. */
+ * warnings, unread input, and exceptions that did not end the process. */
 #include "subjects/workload/check_internal.h"
 
 #include "base/lines.h"
 #include "base/wire.h"
+#include "cluster/native_launcher.h"
 #include "timeline/merged_log.h"
 
 enum { LOG_TEXT = 1, TRACE_LINES_MAX = 200, HEADING_EVENTS_MAX = 50 };
 
 struct findings {
-    uint64_t prefixed_event, first_frame, warning;
+    uint64_t prefixed_event, first_frame, warning, unread_input;
     bool has_valid_event;
 };
 
@@ -60,6 +61,8 @@ static struct findings search_log(struct timeline *t, uint64_t until)
             f.first_frame = i;
         else if (!f.warning && is_warning(text))
             f.warning = i;
+        else if (!f.unread_input && bytes_equal(text, bytes_str(NATIVE_UNREAD_INPUT)))
+            f.unread_input = i;
     }
     return f;
 }
@@ -149,5 +152,12 @@ void stderr_explain_failure(struct run *r, struct timeline *t)
         buf_append(&lines, text);
         quote_output(r, p, &e, "warning", &lines);
     }
+    if (read_log_line(t, f.unread_input, &e, &text))
+        property_explain(
+            p,
+            "At %s, %s had left its input unread for half a second. A program that waits for "
+            "a reply inside its input loop never reads that reply, so wait in another thread or "
+            "task.",
+            phrase_time(e.head.mono_ns).text, phrase_node(r, e.node).text);
     buf_free(&lines);
 }

@@ -3,8 +3,8 @@
  * route, because its seeds would then give other runs. */
 #include "cli/programs/routes/route.h"
 
+#include "cluster/native_launcher.h"
 #include "cluster/program.h"
-#include "sim/program/native_launcher.h"
 #include "sim/program/program_file.h"
 #include "sim/program/program_pipes.h"
 
