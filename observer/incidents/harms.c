@@ -57,14 +57,19 @@ void close_stale_read(struct tracker *t, uint32_t key)
     outcome_close(t, &outcome_stale_read, node_bit(t->now.node), key);
 }
 
-struct incident *report_missed_write(struct tracker *t, uint32_t key, uint32_t writer,
-                                     uint64_t written_ns)
+struct incident *report_missed_write_of_key(struct tracker *t, uint32_t key, uint32_t writer,
+                                            uint64_t written_ns)
 {
     struct causes causes =
         causes_of_wait(t, WAIT(t->now.node, node_bit(writer), written_ns, .one_way = true));
     if (causes.n)
         open_stale_read(t, key, causes);
     return causes_newest(t, causes);
+}
+
+struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns)
+{
+    return report_missed_write_of_key(t, 0, writer, written_ns);
 }
 
 void blame_loss(struct tracker *t, struct incident *x, struct causes causes)

@@ -303,9 +303,10 @@ static void check_read(struct tracker *t, struct key *k, const struct request *r
     if (!stale)
         close_stale_read(t, key);
     else
-        report_stale_read(t, incident_get(t, read->incident),
-                          report_missed_write(t, key, (uint32_t)latest->tag, latest->made_ns),
-                          DATA(m->key), m->absent ? "no value" : DATA(m->value), latest->node);
+        report_stale_read(
+            t, incident_get(t, read->incident),
+            report_missed_write_of_key(t, key, (uint32_t)latest->tag, latest->made_ns),
+            DATA(m->key), m->absent ? "no value" : DATA(m->value), latest->node);
 }
 
 static void on_request_answered(struct tracker *t, const void *trace)
