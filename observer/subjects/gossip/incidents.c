@@ -376,10 +376,18 @@ static void on_member_suspected(struct tracker *t, struct incident *x, const Gos
     bool hearsay = m->why == GOSSIP__REASON__HEARSAY;
     band_set(x, t->now.node, BAND(WAITING), t->now.ns, 0, PHRASE("suspects n%u", m->about))->faint =
         hearsay;
-    if (!hearsay)
+    const struct incident_step *first = step_find(x, "outcome");
+    if (!hearsay &&
+        (m->why != GOSSIP__REASON__UNANSWERED || !first || set_has(first->nodes, t->now.node)))
         return;
-    struct incident_step *s = step_add_event(x, "suspicion spread", t->now);
+    struct incident_step *s =
+        step_add_event(x, hearsay ? "suspicion spread" : "own suspicion", t->now);
     s->minor = true;
+    if (!hearsay) {
+        step_say(s, "%s also probed n%u without a reply, and suspected it.", NAMES(t, s->nodes),
+                 m->about);
+        return;
+    }
     step_say(s, "%s heard through gossip that n%u was suspected.", NAMES(t, s->nodes), m->about);
     if (s->count == 1)
         ARROW(t, x, tracker_input(t), .step = "suspicion spread",

@@ -116,6 +116,11 @@ def suspicion_spread(s, nodes, member):
     assert nodes <= nodes_of(changes(s, "SUSPECTED", about=member, why="HEARSAY"))
 
 
+@rules.past("{nodes} also probed {node} without a reply, and suspected it")
+def own_suspicion(s, nodes, member):
+    assert nodes <= nodes_of(changes(s, "SUSPECTED", about=member, why="UNANSWERED"))
+
+
 @rules.past("{nodes} got no refutation from {node} (within {duration}|before the timeout), and therefore declared it dead")
 def not_refuted(s, nodes, member, limit):
     assert nodes <= nodes_of(e for e in changes(s, "DEAD", about=member, why="EXPIRED") if limit is None or limit == e.limit_ns)
