@@ -434,6 +434,8 @@ static int check_recording(struct asked *a)
     struct timeline *t = timeline_open(a->path, why, sizeof why);
     if (!t)
         return fail("", why);
+    if (timeline_damage(t))
+        (void)fail(a->path, timeline_damage(t));
     struct check *c = check_new();
     uint64_t entries;
     if (a->chosen)

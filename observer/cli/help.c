@@ -112,7 +112,7 @@ static void help_overview(void)
     for (size_t i = 0; i < ESSENTIALS; i++)
         printf("  orrery %s %-*s %s\n", essentials[i].name, 19 - (int)strlen(essentials[i].name),
                essentials[i].arguments, essentials[i].summary);
-    printf("\nWithout a browser, add --terminal to 'orrery', 'orrery run' or 'orrery task'.\n"
+    printf("\nWithout a browser, use 'orrery --terminal', or add that flag to run or task.\n"
            "'orrery help --all' lists all commands, and 'orrery help COMMAND' explains one.\n");
 }
 

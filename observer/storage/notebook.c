@@ -3,6 +3,7 @@
 #include "base/bytes.h"
 #include "base/crc32c.h"
 #include "base/must.h"
+#include "storage/claims.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -66,18 +67,11 @@ void notebook_keep_copy(Orrery__Notebook *book, const Orrery__NotebookEntry *ent
     buf_free(&packed);
 }
 
-Orrery__Notebook *notebook_read(const char *path)
+/* Returns the number of the first damaged line, or 0. */
+static size_t read_lines(Orrery__Notebook *book, FILE *in)
 {
-    Orrery__Notebook *book = must_alloc(1, sizeof *book);
-    orrery__notebook__init(book);
-    book->entries = must_alloc(1, sizeof(void *));
-    book->attempts = must_alloc(1, sizeof(void *));
-    notebook_read_stream(book, fopen(path, "r"));
-    return book;
-}
-
-void notebook_read_stream(Orrery__Notebook *book, FILE *in)
-{
+    struct claims claims = {.first_entry = book->n_entries, .first_attempt = book->n_attempts};
+    size_t number = 1, first_damaged = 0;
     static char line[NOTEBOOK_LINE_MAX];
     size_t length = 0; /* Past the end of `line`: it is too long to be one of ours. */
     /* An editor or a submission form may drop the last newline or change the line endings, so
@@ -91,13 +85,43 @@ void notebook_read_stream(Orrery__Notebook *book, FILE *in)
             continue;
         }
         Orrery__NotebookEntry *entry = length <= sizeof line ? entry_of(line, length) : NULL;
-        if (entry)
+        if (entry && !claims_take(&claims, book, entry))
             notebook_keep(book, entry);
-        book->damaged += !entry && length > 1;
+        if (!entry && length > 1) {
+            book->damaged++;
+            first_damaged = first_damaged ? first_damaged : number;
+        }
+        number += c == '\n';
         length = 0;
     }
     if (in)
         fclose(in);
+    claims_apply(&claims, book);
+    return first_damaged;
+}
+
+void notebook_read_stream(Orrery__Notebook *book, FILE *in)
+{
+    (void)read_lines(book, in);
+}
+
+static void (*report_damage)(const char *path, size_t line);
+
+void notebook_on_damage(void (*report)(const char *path, size_t line))
+{
+    report_damage = report;
+}
+
+Orrery__Notebook *notebook_read(const char *path)
+{
+    Orrery__Notebook *book = must_alloc(1, sizeof *book);
+    orrery__notebook__init(book);
+    book->entries = must_alloc(1, sizeof(void *));
+    book->attempts = must_alloc(1, sizeof(void *));
+    size_t first_damaged = read_lines(book, fopen(path, "r"));
+    if (first_damaged && report_damage)
+        report_damage(path, first_damaged);
+    return book;
 }
 
 /* One write, so that two observers' lines do not mix; behind a torn line it begins a new one. */
@@ -174,6 +198,13 @@ char *notebook_text(const Orrery__Notebook *book)
     return copy;
 }
 
+/* A claim may change an entry's owner (storage/claims.h), so the owner tells only drafts and
+ * entries without a time apart. */
+static const char *distinguishing_owner(const Orrery__NotebookEntry *entry)
+{
+    return entry->wall_ns == 0 || strcmp(entry->exercise, "draft") == 0 ? entry->owner : "";
+}
+
 /* By what tells a prediction from all others. */
 static int compare(const void *one, const void *other)
 {
@@ -184,8 +215,8 @@ static int compare(const void *one, const void *other)
     const char *const fields[][2] = {{a->run, b->run},
                                      {a->exercise, b->exercise},
                                      {a->lab, b->lab},
-                                     {a->owner, b->owner},
-                                     {a->program, b->program}};
+                                     {a->program, b->program},
+                                     {distinguishing_owner(a), distinguishing_owner(b)}};
     int order = 0;
     for (size_t i = 0; i < sizeof fields / sizeof *fields && order == 0; i++)
         order = strcmp(fields[i][0], fields[i][1]);
@@ -207,6 +238,22 @@ static bool add_unknown(const char *path, Orrery__NotebookEntry **known, size_t 
         *added += done;
     }
     return done;
+}
+
+bool notebook_contains(const Orrery__Notebook *book, const Orrery__Notebook *part)
+{
+    size_t n = book->n_entries + book->n_attempts;
+    const Orrery__NotebookEntry **known = must_alloc(n + 1, sizeof(void *));
+    for (size_t i = 0; i < n; i++)
+        known[i] = notebook_at(book, i);
+    qsort(known, n, sizeof(void *), compare);
+    bool contains = true;
+    for (size_t i = 0; contains && i < part->n_entries + part->n_attempts; i++) {
+        const Orrery__NotebookEntry *entry = notebook_at(part, i);
+        contains = bsearch(&entry, known, n, sizeof(void *), compare) != NULL;
+    }
+    free(known);
+    return contains;
 }
 
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,

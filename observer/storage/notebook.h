@@ -15,6 +15,8 @@ enum { NOTEBOOK_LINE_MAX = 1 << 20 };
 /* Oldest first. A notebook that is not there is empty. Free with
  * orrery__notebook__free_unpacked(). */
 Orrery__Notebook *notebook_read(const char *path);
+/* From now on, notebook_read() calls `report` with the first line that it had to skip. */
+void notebook_on_damage(void (*report)(const char *path, size_t line));
 /* Both add to a notebook that notebook_read() returned. The first closes the stream, which may be
  * NULL. The second takes ownership of the entry. */
 void notebook_read_stream(Orrery__Notebook *book, FILE *in);
@@ -31,6 +33,7 @@ bool notebook_accepts(const Orrery__NotebookEntry *entry);
 bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size);
 /* The notebook as a file for somebody else, without this machine's paths. To be freed. */
 char *notebook_text(const Orrery__Notebook *book);
+bool notebook_contains(const Orrery__Notebook *book, const Orrery__Notebook *part);
 /* Adds those of another notebook's entries that it has not, and counts them. Their recordings lie
  * elsewhere, so only the files' names are kept. False as above. */
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,

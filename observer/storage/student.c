@@ -4,6 +4,7 @@
 #include "base/now.h"
 #include "cluster/units.h"
 #include "registry/version.h"
+#include "storage/claims.h"
 #include "storage/unsaved.h"
 
 #include <stdlib.h>
@@ -50,9 +51,14 @@ const char *student_of(const Orrery__Notebook *notebook)
  * student. */
 static const char *entry_owner(const Orrery__NotebookEntry *entry)
 {
-    if (entry->attempt && (!*entry->exercise || is_rename(entry)))
+    if (entry->attempt && (!*entry->exercise || is_rename(entry)) && *entry->attempt->student)
         return entry->attempt->student;
     return entry->owner;
+}
+
+bool student_is_unnamed_work(const Orrery__NotebookEntry *entry)
+{
+    return !is_rename(entry) && !*entry_owner(entry);
 }
 
 bool student_owns(const char *student, const Orrery__NotebookEntry *entry)
@@ -105,31 +111,47 @@ void student_drop_others(Orrery__Notebook *notebook)
     free(student);
 }
 
-bool student_rename(const char *path, const char *student, char *why, size_t why_size)
+static bool write_name(const char *path, const char *student, bool claims, char *why,
+                       size_t why_size)
 {
     char name[STUDENT_NAME_MAX];
     Orrery__Notebook *notebook = notebook_read(path);
     text_clean(name, sizeof name, bytes_str(student));
-    bool unchanged = strcmp(name, student_of(notebook)) == 0;
-    orrery__notebook__free_unpacked(notebook, NULL);
     Orrery__TaskAttempt attempt = ORRERY__TASK_ATTEMPT__INIT;
     Orrery__NotebookEntry entry = ORRERY__NOTEBOOK_ENTRY__INIT;
     attempt.student = name;
     entry.attempt = &attempt;
     entry.exercise = rename_marker;
     entry.wall_ns = now_wall();
-    return unchanged || notebook_add(path, &entry, why, why_size);
+    bool written = strcmp(name, student_of(notebook)) == 0 ||
+                   ((!claims || claim_write(path, notebook, why, why_size)) &&
+                    notebook_add(path, &entry, why, why_size));
+    orrery__notebook__free_unpacked(notebook, NULL);
+    return written;
+}
+
+bool student_rename(const char *path, const char *student, char *why, size_t why_size)
+{
+    return write_name(path, student, true, why, why_size);
+}
+
+bool student_keep_typing(const char *path, const char *student, char *why, size_t why_size)
+{
+    return write_name(path, student, false, why, why_size);
 }
 
 bool student_import(const char *path, const Orrery__Notebook *file, size_t *added, char *why,
                     size_t why_size)
 {
     Orrery__Notebook *before = notebook_read(path);
-    bool done = notebook_join(path, file, added, why, why_size);
+    bool renames = *student_of(file) && !student_same(student_of(file), student_of(before));
+    bool done = (!renames || claim_write(path, before, why, why_size)) &&
+                notebook_join(path, file, added, why, why_size);
     Orrery__Notebook *after = notebook_read(path);
     /* The merge skips known entries, so the last name that it added may be an outdated one. */
     if (done && strcmp(student_of(before), student_of(after)) != 0)
-        done = student_rename(path, student_of(*student_of(file) ? file : before), why, why_size);
+        done =
+            write_name(path, student_of(*student_of(file) ? file : before), false, why, why_size);
     orrery__notebook__free_unpacked(before, NULL);
     orrery__notebook__free_unpacked(after, NULL);
     return done;

@@ -11,6 +11,8 @@ enum { STUDENT_NAME_MAX = 200 };
  * it. The result depends on the platform's Unicode tables, so it must never be stored. */
 char *student_name_fold(const char *name);
 bool student_same(const char *one, const char *other);
+/* Returns whether `name` has every word of `earlier`, apart from a typo in each. */
+bool student_corrects(const char *name, const char *earlier);
 
 /* Returns the current student's name, or "". */
 const char *student_of(const Orrery__Notebook *notebook);
@@ -20,6 +22,7 @@ const char *student_course(const Orrery__Notebook *notebook);
  * stored in the attempt must match too, because that name determined which variant of the task was
  * solved. */
 bool student_owns(const char *student, const Orrery__NotebookEntry *entry);
+bool student_is_unnamed_work(const Orrery__NotebookEntry *entry);
 /* Lists everyone in the notebook except the current student in `into->other_students`. */
 void student_list_others(const Orrery__Notebook *notebook, Orrery__Labs *into);
 /* Removes the work of other students, and their names, from a notebook in memory. */
@@ -28,6 +31,8 @@ void student_drop_others(Orrery__Notebook *notebook);
 /* The functions below write to the notebook file. On failure, they return false and set
  * `why`. */
 bool student_rename(const char *path, const char *student, char *why, size_t why_size);
+/* Replaces a name that was still being typed. Unlike a finished name, it claims no unnamed work. */
+bool student_keep_typing(const char *path, const char *student, char *why, size_t why_size);
 /* Like notebook_join(). Afterward, the current student is the same as before, or the file's. */
 bool student_import(const char *path, const Orrery__Notebook *file, size_t *added, char *why,
                     size_t why_size);

@@ -91,7 +91,9 @@ struct terminal *terminal_new(const struct terminal_options *options, char *why,
                  term ? term : "");
         return NULL;
     }
-    SCREEN *screen = newterm(NULL, stdout, stdin);
+    static FILE *output; /* Curses needs a stream with a file descriptor, which stdout may lack. */
+    output = output ? output : fdopen(STDOUT_FILENO, "w");
+    SCREEN *screen = output ? newterm(NULL, output, stdin) : NULL;
     if (!screen) {
         snprintf(why, why_size, "the terminal type TERM=%s is unknown; try TERM=xterm", term);
         return NULL;

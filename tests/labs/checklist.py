@@ -38,9 +38,9 @@ def completed(item, shown=0):
     return field(6, field(1, item) + field(2, shown))
 
 
-def solved_line(student, item, passed=1, link="", move="kill n1"):
+def solved_line(student, item, passed=1, link="", move="kill n1", **stamp):
     attempt = field(1, student) + field(3, field(2, move)) + field(6, passed) + field(12, link)
-    return line(field(1, item) + field(2, item) + field(12, attempt) + field(13, student))
+    return line(field(1, item) + field(2, item) + field(12, attempt) + field(13, student), **stamp)
 
 
 class OnNewMachine(unittest.TestCase):
@@ -74,6 +74,10 @@ class Names(OnNewMachine):
         for shown, stored in (("puzzles", "by-hand"), ("experiments", "sandbox")):
             for words in ([f"heartbeat/{shown}"], ["heartbeat", f"--chapter={shown}"]):
                 self.assertIn(f"heartbeat/{stored}", orrery("run", *words, "--sim", "--headless", "--json").stdout)
+
+    def test_the_terminal_lists_the_labs_in_the_order_of_the_page(self):
+        path = re.search(r"learningPath = \[(.*?)\]", (ROOT / "observer/ui/src/pages/courses.ts").read_text(), re.S)[1]
+        self.assertEqual(re.findall(r"(?m)^[a-z][\w-]+", orrery("labs").stdout), re.findall(r"[\w-]+", path))
 
 
 class Progress(OnNewMachine):
@@ -134,13 +138,46 @@ class Progress(OnNewMachine):
         self.ask(completed("walkthrough:raft"))
         self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
 
-    def test_a_saved_file_never_mixes_students_and_an_import_reports_damage(self):
-        self.assertEqual(orrery("notebook", "--student", "Ada", "--save", "week").returncode, 0)
-        saved = Path("week").read_text()
-        self.assertIn("under another name", orrery("notebook", "--student", "Ben", "--save", "week").stderr)
-        self.assertEqual(Path("week").read_text(), saved)
-        Path("week").write_text(saved + saved[:20])
-        self.assertIn("is damaged", orrery("notebook", "--add", "week").stderr)
+    def test_a_saved_file_never_mixes_students(self):
+        self.notebook.parent.mkdir(mode=0o700)
+        self.notebook.write_text(solved_line("Ada", ELECT) + solved_line("Ben", SPLIT))
+        for student in "Ada", "Ben":
+            self.assertEqual(orrery("notebook", "--student", student, "--save", "week").returncode, 0)
+        saved = Path("week").resolve()
+        self.assertEqual(re.findall(r"puzzle:\w+/[\w-]+", orrery("grade", saved, "--csv").stdout), [SPLIT])
+        text = saved.read_text()
+        self.setUp()  # This machine has no copy of the file's work.
+        self.assertIn("under another name", orrery("notebook", "--student", "Ada", "--save", saved).stderr)
+        self.assertEqual(saved.read_text(), text)
+
+    def test_unnamed_work_belongs_to_the_first_name_and_its_corrections(self):
+        for earlier, later, is_correction in json.loads((ROOT / "tests/labs/name-corrections.json").read_text()):
+            with self.subTest(earlier=earlier, later=later):
+                self.setUp()
+                self.notebook.parent.mkdir(mode=0o700)
+                self.notebook.write_text(solved_line("", ELECT, wall_ns=1))
+                for student in earlier, later:
+                    self.assertEqual(orrery("notebook", "--student", student, "--save", "week").returncode, 0)
+                [row] = csv.DictReader(orrery("grade", "week", "--csv").stdout.lstrip("\ufeff").splitlines())
+                self.assertEqual((row["student"], row["total"]), (later, "1" if is_correction else "0"))
+                self.assertEqual(progress("raft"), {ELECT: "done"} if is_correction else {})
+                self.assertIn(ELECT, orrery("notebook", "--student", earlier).stdout)
+
+    def test_a_name_that_is_being_typed_claims_nothing(self):
+        self.start_observer()
+        self.ask(completed(ELECT))
+        for student, still_typing, expected in ("A", 0, True), ("Al", 1, True), ("Alan", 1, True), ("B", 0, False), ("Ben", 1, False):
+            self.ask(field(2, 1) + field(3, student) + field(10, still_typing))
+            self.assertEqual(ELECT in progress("raft"), expected, student)
+
+    def test_every_command_that_reads_a_damaged_notebook_says_so_once(self):
+        self.notebook.parent.mkdir(mode=0o700)
+        self.notebook.write_text(name_line("Ada") + solved_line("Ada", ELECT)[:-9] + "\n" + solved_line("Ada", SPLIT))
+        for command in "notebook", "notebook --save week", "labs raft", "tasks raft", "assignments", "task raft/split-vote --headless":
+            self.assertEqual(len(re.findall("line 2 of your notebook .* is damaged", orrery(*command.split()).stderr)), 1, command)
+        Path("week").write_text(Path("week").read_text() + "torn line")
+        for flag in "--add", "--save":
+            self.assertIn("part of week is damaged", orrery("notebook", flag, "week").stderr)
 
     def test_a_refusal_says_why_and_loses_nothing_else(self):
         self.start_observer()
@@ -199,6 +236,33 @@ class LabFiles(OnNewMachine):
             self.assertRegex(orrery("labs", "check", "mine/lab.yaml").stderr, rf"lab.yaml:\d\d+.*{warning}")
             self.assertIn("puzzle:mine/spread", checklist("mine"))
             self.assertNotIn(f"puzzle:mine/{missing}", checklist("mine"))
+            Path("set.yaml").write_text(f"items: [puzzle: raft/elect, puzzle: mine/{missing}]")
+            for earlier_work, total in ("", ""), (solved_line("Ada", f"puzzle:mine/{missing}"), "2"):
+                Path("ada").write_text(solved_line("Ada", ELECT) + earlier_work)
+                [row] = csv.DictReader(orrery("grade", "ada", "--problem-set=set.yaml", "--csv").stdout.splitlines())
+                self.assertEqual((row[f"{ELECT} (self-reported)"], row["total"]), ("1", total))
+
+    def test_a_group_without_a_count_has_one_node(self):
+        self.write_own_lab(lambda text: text, "raft")
+        expected = list(checklist("mine"))
+        groups = "  groups: [" + ", ".join(["{protocol: raft}"] * 5) + "]\n"
+        self.write_own_lab(lambda text: re.sub(r"(?ms)(^by_hand:.*?)^  groups:.*?\n(?=  \w)", rf"\1{groups}", text, count=1), "raft")
+        self.assertIn(groups, Path("mine/lab.yaml").read_text())
+        self.assertEqual(list(checklist("mine")), expected)
+
+    def test_the_checklist_and_the_grade_agree_on_optional_questions(self):
+        Path("set.yaml").write_text("items: [walkthrough: mine]")
+        self.notebook.parent.mkdir(mode=0o700)
+        exercises = re.search(r"^exercises:\n(.*?)^\w", (ROOT / "labs/raft/lab.yaml").read_text(), re.M | re.S)[1]
+        names = re.findall(r"- name: (\S+)", exercises)
+        for optional in names[:1], names:
+            self.write_own_lab(lambda text: re.sub(rf"(?m)^  - name: ({'|'.join(optional)})\n(?=    after_beat|    ask)", r"\g<0>    optional: true\n", text))
+            for answered in [], names[1:]:
+                answers = "".join(line(field(1, "mine") + field(2, name), version="1.5.0") for name in answered)
+                self.notebook.write_text(solved_line("Ada", "walkthrough:mine") + answers)
+                complete = set(names) <= {*answered, *optional}
+                self.assertEqual(progress("mine")["walkthrough:mine"] == "done", complete)
+                self.assertEqual("1 of 1  Ada" in orrery("grade", self.notebook, "--problem-set=set.yaml").stdout, complete)
 
     def test_bad_names_are_reported_with_their_line(self):
         for old, new, error in (
@@ -241,6 +305,16 @@ class Grading(OnNewMachine):
     def test_work_under_another_name_is_left_to_the_teacher(self):
         self.assertEqual(self.grade(solved_line("Ben", ELECT))["total"], "")
         self.assertEqual(self.grade(solved_line("Ben", ELECT), "--accept-other-names")["total"], "1")
+
+    def test_a_problem_set_can_hold_the_whole_course(self):
+        keys = {"walkthrough": "walkthrough", "task": "task", "design": "task", "assignment": "programming"}
+        labs = json.loads(orrery("labs", "--json").stdout)
+        items = [f"{keys[item['kind']]}: {item['name']}" for lab in labs for item in lab["checklist"] if item["kind"] in keys]
+        self.assertGreater(len(items), 64)
+        Path("set.yaml").write_text(f"items: [{', '.join(items)}]")
+        self.assertEqual(len(re.findall("&(item|programming)=", orrery("tasks", "--problem-set=set.yaml").stdout)), len(items))
+        row = self.grade("", "--problem-set=set.yaml")
+        self.assertEqual((len(row), row["total"]), (len(items) + 6, "0"))  # Every item has a column of its own.
 
     def test_unassigned_puzzles_do_not_change_the_grades_for_tasks(self):
         started_task = line(field(1, "raft/split-vote") + field(12, field(1, "Ada")))

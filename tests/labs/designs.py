@@ -1,5 +1,6 @@
 """Works through design problems on the command line, grades them, and checks faulty ones."""
 
+import base64
 import csv
 import json
 import os
@@ -100,6 +101,8 @@ class Learner(OnNewMachine):
         act("--set=n=1")
         solve(check)
         self.assertIn("1 of 2 right on the first try (self-reported)", self.grade()["notes"])
+        self.assertIn("Design problem, out of 1", Path("grades.html").read_text())
+        self.assertIn(f"solved the design problem {TASK}. Check yourself: 1 of 2 right", orrery("notebook").stdout)
 
     def test_a_learner_who_asks_for_every_solution_can_still_finish(self):
         seen = set()
@@ -136,17 +139,18 @@ class Learner(OnNewMachine):
         self.assertRegex(after, r"Before: \d+\s+#+\|#.*\s+Now: \d+\s+[#.]+\|\.")
 
     def test_a_lab_that_was_completed_in_version_1_4_stays_complete(self):
-        for lab in (path.parents[1].name for path in LABS.glob("*/tasks/design.yaml")):
-            exercises = re.search(r"^exercises:\n(.*?)^\w", (LABS / lab / "lab.yaml").read_text(), re.M | re.S)[1]
-            work = [field(1, lab) + field(2, name) for name in re.findall(r"- name: (\S+)", exercises)]
-            ids = [f"{item['kind']}:{item['name']}" for item in checklist(lab) if item["kind"] in ("walkthrough", "puzzle", "experiment")]
-            work += [field(1, item) + field(2, item) + field(12, field(6, 1)) for item in ids]
-            for version, entries, complete in ("1.4.0", work, True), ("1.4.0", work[1:], False), ("1.5.0", work, False):
-                with self.subTest(lab=lab, version=version, complete=complete):
-                    self.notebook.write_text("".join(line(entry, version=version) for entry in entries))
-                    items = checklist(lab)
-                    self.assertEqual(all(item["state"] == "done" for item in items if item["core"]), complete)
-                    self.assertEqual([(item["core"], item["state"]) for item in items if item["kind"] == "design"], [(not complete, "open")])
+        # The notebook has every answer, puzzle and experiment of that version's labs. Never regenerate it.
+        stored = (LABS.parent / "tests/labs/complete-in-1.4.notebook").read_text().splitlines()
+        work = [base64.b64decode(text.split()[1]) for text in stored]
+        without_answers = [entry for entry in work if b":" in entry]
+        for version, entries, complete in ("1.4.0", work, True), ("1.4.0", without_answers, False), ("1.5.0", work, False):
+            self.notebook.write_text("".join(line(entry, version=version) for entry in entries))
+            for lab in json.loads(orrery("labs", "--json").stdout):
+                with self.subTest(lab=lab["name"], version=version, complete=complete):
+                    designs = [(item["core"], item["state"]) for item in lab["checklist"] if item["kind"] == "design"]
+                    self.assertEqual(designs, [(not complete, "open")] * len(designs))
+                    if designs or version == "1.4.0":
+                        self.assertEqual(all(item["state"] == "done" for item in lab["checklist"] if item["core"]), complete)
 
     def test_a_replaced_task_is_listed_only_for_scripts(self):
         self.assertNotIn("quorum-sizes", orrery("tasks", "quorum").stdout + orrery("labs", "quorum").stdout)

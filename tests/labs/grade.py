@@ -94,6 +94,14 @@ class Grading(unittest.TestCase):
         self.assertEqual([row["total"] for row in rows], ["0", ""])
         self.assertIn("under another name", rows[1]["notes"])
 
+    def test_a_hand_in_cannot_choose_its_variant(self):
+        solutions = [json.loads(orrery("task", CAUSE, "--headless", "--solution", "--json", f"--variant={n}").stdout) for n in range(1, 7)]
+        plain, chosen = ({f"variant{n}": solved_line("Ada", CAUSE, solution | more(n)) for n, solution in enumerate(solutions, 1)}
+                         for more in (lambda n: {}, lambda n: {"situation": n}))
+        points = [row[CAUSE] for row in grade(plain)[1]]
+        self.assertIn("0", points)
+        self.assertEqual([row[CAUSE] for row in grade(chosen)[1]], points)
+
     def test_another_spelling_of_the_name_keeps_the_points(self):
         pairs = [("Élève Un", "élève un"), ("L'Eleve", "L’Eleve"), ("Студент А", "СТУДЕНТ\u00a0а"), ("é1", "e\u03011"),
                  ("ΜΑΘΗΤΉΣ", "μαθητής"), ("ÖĞRENCİ I", "öğrenci ı"), ("学生\u3000１", "学生1"), ("Élève 2", "Élève 3"), ("学生甲", "学生乙")]

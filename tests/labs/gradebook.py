@@ -219,6 +219,13 @@ class Gradebooks(Course):
         filled = self.fill(as_csv(CANVAS, delimiter=";"), "--column", "New", delimiter=";")
         self.assertEqual([row[-1] for row in filled], ["New", "7,5", "5", "", "5"])
 
+    def test_the_copy_has_a_byte_order_mark_only_if_the_export_had_one(self):
+        write({"in/unélève_1001_1_x": passed_line("s1", IDS)})
+        for encoding, marked in ("utf-8", False), ("cp1252", False), ("utf-8-sig", True), ("utf-16", True):
+            self.fill(as_csv(CANVAS).encode(encoding))
+            printed = subprocess.run(self.done.args, capture_output=True, check=False).stdout
+            self.assertEqual(printed.startswith("\ufeff".encode()), marked, encoding)
+
     def test_doubtful_submissions_change_nothing(self):
         write({"in/unélève_1002_1_x": passed_line("s1", IDS), "in/cstudent_9999_2_x": passed_line("s3", IDS), "in/x": passed_line("Élève Un", IDS)})
         self.assertEqual((self.fill(as_csv(CANVAS)), self.done.returncode, self.done.stderr.count("was not entered")), (CANVAS, 1, 3))

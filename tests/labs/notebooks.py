@@ -29,6 +29,7 @@ def solved_line(student, task, attempt):
     packed += b"".join(field(3, field(1, given["at_ns"]) + field(2, given["line"])) for given in attempt["commands"])
     packed += field(4, attempt["end_ns"]) + field(5, attempt["cause"]) + field(6, 1) + field(10, attempt.get("revision", 0))
     packed += field(11, attempt.get("edition", 0))
+    packed += field(20, field(1, attempt["situation"])) if "situation" in attempt else b""
     return line(field(1, task) + field(12, packed))  # NotebookEntry in lab.proto and TaskAttempt in attempt.proto
 
 

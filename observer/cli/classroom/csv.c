@@ -1,5 +1,6 @@
 #include "cli/classroom/csv.h"
 
+#include "base/lines.h"
 #include "history/formats/source.h"
 
 #include <stdio.h>
@@ -90,11 +91,17 @@ void csv_put_text(const char *text, struct buf *into)
     put_cell(first && strchr("=+-@", first) ? "'" : "", text, into);
 }
 
-void csv_print(struct bytes table)
+bool csv_has_byte_order_mark(struct bytes file)
+{
+    return line_starts_with(file, byte_order_mark) || line_starts_with(file, "\xff\xfe") ||
+           line_starts_with(file, "\xfe\xff");
+}
+
+void csv_print(struct bytes table, bool may_mark)
 {
     size_t ascii = 0;
     while (ascii < table.len && table.base[ascii] < 0x80)
         ascii++;
-    (void)fputs(ascii < table.len ? byte_order_mark : "", stdout);
+    (void)fputs(may_mark && ascii < table.len ? byte_order_mark : "", stdout);
     (void)fwrite(table.base, 1, table.len, stdout);
 }

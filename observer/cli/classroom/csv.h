@@ -14,7 +14,9 @@ const char *csv_read_row(const char *at, char separator, struct strings *cells);
 void csv_put_quoted(const char *text, struct buf *into);
 /* Appends a quoted cell, with a leading apostrophe if a spreadsheet would read it as a formula. */
 void csv_put_text(const char *text, struct buf *into);
-/* Prints the table, with a byte order mark if spreadsheets need one to display accented names. */
-void csv_print(struct bytes table);
+bool csv_has_byte_order_mark(struct bytes file); /* In UTF-8 or UTF-16. */
+/* Prints the table. If `may_mark` is set, it starts with a byte order mark when spreadsheets need
+ * one to display accented names. */
+void csv_print(struct bytes table, bool may_mark);
 
 #endif

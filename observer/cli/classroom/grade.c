@@ -164,7 +164,7 @@ static bool write_results(struct grades *g, struct gradebook *book)
         gradebook_fill_and_print(book, g, &summary);
     } else if (given.csv) {
         grades_format_csv(g, &table);
-        csv_print(buf_bytes(&table));
+        csv_print(buf_bytes(&table), true);
     } else {
         grades_format_text(g, &table);
         (void)fwrite(table.base, 1, table.len, stdout);

@@ -44,6 +44,7 @@ static inline bool grade_accepts_entry(struct grades *g, const struct submission
 /* Grades a submission and stores the results in `s->row`. This replays every task that the student
  * claims to have solved. */
 void grade_submission(struct grades *g, const struct submission *s);
+bool grade_is_design(const struct grades *g, const Orrery__ProblemSetItem *item);
 __attribute__((format(printf, 2, 3))) void grade_add_note(Orrery__GradeRow *row, const char *format,
                                                           ...);
 /* Adds a note that says why the total is left blank. */

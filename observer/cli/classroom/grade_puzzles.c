@@ -65,6 +65,12 @@ void grade_puzzles(struct grades *g, const struct submission *s, const Orrery__N
     const Orrery__ProblemSetItem *item = g->set->items[index];
     Orrery__GradeCell *cell = s->row->cells[index];
     Orrery__Checklist *puzzles = problem_set_puzzles(item);
+    bool is_left_out = puzzles->n_items == 0;
+    if (is_left_out && *item->puzzle) { /* The student may have solved it while the lab had it. */
+        Orrery__ChecklistItem former = ORRERY__CHECKLIST_ITEM__INIT;
+        former.id = former.title = item->puzzle;
+        MESSAGE_APPEND(puzzles, items, message_copy(&former.base));
+    }
     size_t solved = 0, n = puzzles->n_items;
     char reason[80];
     for (size_t i = 0; i < n; i++)
@@ -74,6 +80,10 @@ void grade_puzzles(struct grades *g, const struct submission *s, const Orrery__N
     else
         (void)snprintf(reason, sizeof reason, "has solutions to %zu of %zu puzzles", solved, n);
     bool complete = n > 0 && solved == n;
+    if (is_left_out && !complete) {
+        s->row->doubtful = true;
+        (void)snprintf(reason, sizeof reason, "is left out of its lab, so it cannot be solved");
+    }
     message_set_text(&cell->status, complete ? "solved" : "not solved");
     message_set_text(&cell->reason, complete ? "" : reason);
     cell->points = problem_set_share(item, solved, n);

@@ -93,6 +93,15 @@ static bool is_self_reported(const struct grades *g, const Orrery__ProblemSetIte
            (*item->programming && !g->programs_tested);
 }
 
+/* Tells an assignment from a walkthrough of the same name. */
+static const char *column_prefix(const Orrery__ProblemSet *set, const Orrery__ProblemSetItem *item)
+{
+    for (size_t i = 0; *item->programming && i < set->n_items; i++)
+        if (strcmp(set->items[i]->walkthrough, item->programming) == 0)
+            return "programming:";
+    return "";
+}
+
 /* Appends a field with the row's replay links, separated by spaces. */
 static void put_csv_replays(const Orrery__GradeRow *row, const char *site, struct buf *into)
 {
@@ -117,7 +126,8 @@ void grades_format_csv(const struct grades *g, struct buf *into)
         has_puzzles |= problem_set_is_puzzle(set->items[i]);
     buf_printf(into, "student,file");
     for (size_t i = 0; i < set->n_items; i++)
-        buf_printf(into, ",%s%s", problem_set_item_name(set->items[i]),
+        buf_printf(into, ",%s%s%s", column_prefix(set, set->items[i]),
+                   problem_set_item_name(set->items[i]),
                    is_self_reported(g, set->items[i]) ? " (self-reported)" : "");
     buf_printf(into, ",total,hints (self-reported),notes,wrong diagnoses (self-reported)%s\n",
                has_puzzles ? ",puzzle replays" : "");
@@ -191,8 +201,9 @@ void grades_format_gradescope(const struct grades *g, struct buf *into)
     buf_printf(into, ",\"tests\":[");
     for (size_t i = 0; i < s->row->n_cells; i++) {
         const Orrery__GradeCell *cell = s->row->cells[i];
-        buf_printf(into, "%s{\"name\":\"%s\",\"score\":%.10g,\"max_score\":%.10g", i ? "," : "",
-                   problem_set_item_name(g->set->items[i]), cell->points, g->set->items[i]->points);
+        buf_printf(into, "%s{\"name\":\"%s%s\",\"score\":%.10g,\"max_score\":%.10g", i ? "," : "",
+                   column_prefix(g->set, g->set->items[i]), problem_set_item_name(g->set->items[i]),
+                   cell->points, g->set->items[i]->points);
         buf_clear(&text);
         buf_printf(&text, *cell->reason ? "This item %s" : "%s",
                    *cell->reason ? cell->reason : cell->status);
@@ -285,7 +296,8 @@ void grades_format_html(const struct grades *g, struct buf *into)
     const Orrery__ProblemSet *set = g->set;
     buf_printf(into, "%s%s<h1>", grade_page_start, page_head);
     html_put_text(*set->title ? set->title : "Grades", into);
-    buf_printf(into, "</h1><p>Every solved task was replayed. Its link opens the student's attempt "
+    buf_printf(into, "</h1><p>Every solved task and design problem was replayed. Its link opens "
+                     "the student's attempt "
                      "in Orrery at ");
     html_put_text(site, into);
     buf_printf(into,
@@ -295,7 +307,9 @@ void grades_format_html(const struct grades *g, struct buf *into)
                grade_max_points(set));
     for (size_t i = 0; i < set->n_items; i++) {
         const char *name = problem_set_item_name(set->items[i]), *last = path_base_name(name);
-        buf_printf(into, "<th>%.*s<wbr>%s<small>of %.10g%s</small>", (int)(last - name), name, last,
+        buf_printf(into, "<th>%s%.*s<wbr>%s<small>%sof %.10g%s</small>",
+                   column_prefix(set, set->items[i]), (int)(last - name), name, last,
+                   grade_is_design(g, set->items[i]) ? "Design problem, out " : "",
                    set->items[i]->points,
                    is_self_reported(g, set->items[i]) ? ", self-reported" : "");
     }

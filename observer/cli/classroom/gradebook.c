@@ -100,6 +100,7 @@ static bool read_rows(struct gradebook *b, const char *at)
 static bool parse_gradebook(struct gradebook *b, struct bytes file)
 {
     struct buf text = {0};
+    b->has_byte_order_mark = csv_has_byte_order_mark(file);
     bool unicode = csv_decode(file, &text);
     bool binary = strlen((const char *)text.base) + 1 < text.len;
     const char *start = binary ? NULL : find_headings(b, (const char *)text.base);
@@ -167,6 +168,6 @@ void gradebook_print(const struct gradebook *b)
                 buf_append(&table, bytes_str(text));
             buf_printf(&table, "%c", i + 1 < b->rows[0].n ? separator : '\n');
         }
-    csv_print(buf_bytes(&table));
+    csv_print(buf_bytes(&table), b->has_byte_order_mark);
     buf_free(&table);
 }

@@ -16,7 +16,8 @@ struct gradebook_options {
 struct gradebook {
     struct gradebook_options options;
     char separator;
-    struct strings *rows; /* The first row holds the column headings. */
+    bool has_byte_order_mark; /* The copy gets none otherwise, because an importer may reject it. */
+    struct strings *rows;     /* The first row holds the column headings. */
     size_t n, column;
     size_t possible_row;      /* The index of Canvas's "Points Possible" row, or 0. */
     size_t maximum_column;    /* The column with the highest possible grade, or CLASS_NONE. */

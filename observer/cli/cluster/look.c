@@ -336,6 +336,8 @@ int end_main(const struct cli_command *c, int argc, char **argv)
     /* Over when it hangs up: its nodes are gone then. */
     while ((tell = client_hear(&client)))
         orrery__tell__free_unpacked(tell, NULL);
+    if (code == EXIT_DONE)
+        printf("Ended the run %s.\n", client.run);
     client_close(&client);
     return code;
 }

@@ -194,8 +194,8 @@ static void say_what_runs(struct sandbox *b)
     if (given.disk)
         printf("  disks: %s\n", cli_clean(session_disks(b->session)));
     const struct subject *subject = subject_find(b->protocol);
-    printf("In another terminal, type 'orrery' followed by a command, such as 'status' or "
-           "'timeline --follow'.\n");
+    printf("In another terminal, run commands such as 'orrery status' or "
+           "'orrery timeline --follow'.\n");
     if (subject && subject->first_step)
         printf("%s\n", subject->first_step);
     printf("Press Ctrl-C to end the run.\n");

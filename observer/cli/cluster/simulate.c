@@ -40,9 +40,10 @@ const struct opt figure_opts[] = {
 int sim_main(const struct cli_command *c, int argc, char **argv)
 {
     (void)c;
-    if (argc > 1 && argv[1][0] != '-')
-        argv[1] = (char *)(uintptr_t)names_resolve_protocol(argv[1]);
-    return sim_command(argc, argv);
+    const char *typed_name = argc > 1 && argv[1][0] != '-' ? argv[1] : NULL;
+    if (typed_name)
+        argv[1] = (char *)(uintptr_t)names_resolve_protocol(typed_name);
+    return sim_command(argc, argv, typed_name && lab_name_ok(typed_name) ? typed_name : NULL);
 }
 
 int figure_main(const struct cli_command *c, int argc, char **argv)

@@ -33,6 +33,7 @@ int cli_bad_usage(const struct cli_command *c, const char *why);
 const char *cli_recording(const char *word);
 struct timeline;
 void cli_tell_trouble(struct timeline *t); /* On stderr: what of an opened recording is missing. */
+int64_t cli_modified_ns(const char *path); /* On the wall clock; 0 if there is no such file. */
 /* Of that run, or (NULL) of any when none is on. False when there is none. */
 bool cli_newest_recording(const char *run, char path[PATH_ROOM]);
 /* "orrery replay PATH", for a shell and a terminal. */
@@ -45,7 +46,9 @@ const char *cli_clean(const char *text);
 /* False, with errno set, if it cannot be written; no partial file is left. */
 bool cli_write_file(const char *path, struct bytes contents);
 const char *cli_notebook_path(void); /* "" if there is no state folder. */
-bool cli_flush(void);                /* False when nobody reads our output any more. */
+/* Warns once if `path` is that notebook. Commands that read other notebooks report their damage. */
+void cli_report_notebook_damage(const char *path, size_t line);
+bool cli_flush(void); /* False when nobody reads our output any more. */
 
 /* help.c */
 void help_command(const struct cli_command *c);

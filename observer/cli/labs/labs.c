@@ -131,6 +131,46 @@ static int cannot_be_played(const struct found_lab *lab)
     return code;
 }
 
+/* The page's order, in which each lab builds only on earlier ones (ui/src/pages/courses.ts). */
+static const char *const learning_path[] = {"rate-limiting",
+                                            "circuit-breaker",
+                                            "heartbeat",
+                                            "wal",
+                                            "quorum",
+                                            "raft",
+                                            "two-phase-commit",
+                                            "cap",
+                                            "lamport-clock",
+                                            "eventual-consistency",
+                                            "gossip",
+                                            "consistent-hashing",
+                                            "kafka-partitioning",
+                                            "consumer-groups",
+                                            "producer-acks",
+                                            "log-compaction",
+                                            "exactly-once",
+                                            "tokenization-embeddings",
+                                            "attention",
+                                            "backpropagation"};
+enum { PATH_LENGTH = sizeof learning_path / sizeof *learning_path };
+
+/* A teacher's own labs come last. */
+static size_t position_on_path(const char *lab)
+{
+    size_t position = 0;
+    while (position < PATH_LENGTH && strcmp(learning_path[position], lab) != 0)
+        position++;
+    return position;
+}
+
+static void print_in_learning_order(const Orrery__Labs *catalog)
+{
+    for (size_t position = 0; position <= PATH_LENGTH; position++)
+        for (size_t i = 0; i < catalog->n_labs; i++)
+            if (position_on_path(catalog->labs[i]->name) == position)
+                print_lab(catalog->labs[i], catalog->checklists[i]);
+}
+
 static int list(void)
 {
     struct labs labs;
@@ -149,10 +189,10 @@ static int list(void)
         }
         if (json)
             print_json(labs.labs[i].path, catalog->labs[k], catalog->checklists[k], k == 0);
-        else
-            print_lab(catalog->labs[k], catalog->checklists[k]);
         k++;
     }
+    if (!json)
+        print_in_learning_order(catalog);
     orrery__labs__free_unpacked(catalog, NULL);
     if (json)
         fputs("]\n", stdout);

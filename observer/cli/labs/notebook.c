@@ -5,12 +5,14 @@
 
 #include "base/must.h"
 #include "course/results.h"
+#include "lab/catalog/design_progress.h"
 #include "storage/completions.h"
 #include "storage/recordings.h"
 #include "storage/student.h"
 #include "web/single.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +48,20 @@ const char *cli_notebook_path(void)
     return path;
 }
 
+void cli_report_notebook_damage(const char *path, size_t line)
+{
+    static bool reported;
+    if (reported || strcmp(path, cli_notebook_path()) != 0)
+        return;
+    reported = true;
+    cli_fail(
+        0,
+        "line %zu of your notebook %s is damaged, so some work may be missing. If you have a "
+        "saved copy, restore it with 'orrery notebook --add FILE'. Delete the line to end this "
+        "warning.",
+        line, path);
+}
+
 static size_t count_entries(const Orrery__Notebook *book)
 {
     return book->n_entries + book->n_attempts;
@@ -58,7 +74,7 @@ static const char *describe_contents(const Orrery__Notebook *book)
     int n = snprintf(text, sizeof text, "%zu predictions", book->n_entries);
     if (book->n_attempts)
         (void)snprintf(text + n, sizeof text - (size_t)n,
-                       " and your work on puzzles, experiments, tasks and programs");
+                       " and your work on puzzles, experiments, designs, tasks and programs");
     return text;
 }
 
@@ -70,6 +86,26 @@ static void print_completion(const Orrery__Notebook *book, const Orrery__Noteboo
                cli_clean(entry->lab), cli_clean(entry->ask));
 }
 
+/* The results of "Check yourself" follow the student's last action in the design problem. */
+static void print_design_action(const Orrery__Notebook *book, size_t i)
+{
+    const Orrery__NotebookEntry *e = book->attempts[i];
+    char self_check[DESIGN_SELF_CHECK_MAX];
+    if (e->attempt->passed)
+        printf("passed situation %u of %s (%s)\n", e->attempt->design->situation, cli_clean(e->lab),
+               cli_clean(e->mine));
+    if (!student_owns(student_of(book), e))
+        return;
+    while (++i < book->n_attempts)
+        if (design_is_work_on(book->attempts[i], e->lab) &&
+            student_owns(student_of(book), book->attempts[i]))
+            return;
+    struct design_progress progress = design_progress_read(book, e->lab, student_of(book));
+    design_describe_self_check(&progress, self_check);
+    printf("%s the design problem %s%s%s\n", design_is_complete(&progress) ? "solved" : "started",
+           cli_clean(e->lab), *self_check ? ". " : "", self_check);
+}
+
 static int print_notebook(const Orrery__Notebook *book)
 {
     for (size_t i = 0; i < book->n_attempts; i++) {
@@ -78,9 +114,8 @@ static int print_notebook(const Orrery__Notebook *book)
             printf("%s (%s): %s\n", cli_clean(e->lab), cli_clean(e->ask), cli_clean(e->measured));
         else if (is_completion(e))
             print_completion(book, e);
-        else if (e->attempt->design && e->attempt->passed)
-            printf("passed situation %u of %s (%s)\n", e->attempt->design->situation,
-                   cli_clean(e->lab), cli_clean(e->mine));
+        else if (e->attempt->design)
+            print_design_action(book, i);
         else if (!is_programming_result(e) && e->attempt->passed)
             printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
                    e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));
@@ -222,29 +257,69 @@ static int merge_notebook_file(const char *path)
     return code;
 }
 
-/* Saves the notebook to the --save file. If that file is already a notebook, the two are merged.
- * Any other file is left untouched. */
-static int save_notebook_file(const Orrery__Notebook *book)
+/* Writes a new file first, so that a failure leaves the old one whole. */
+static bool replace_file(const Orrery__Notebook *book, char *why, size_t why_size)
+{
+    char fresh[PATH_MAX + 16], *text = notebook_text(book);
+    (void)snprintf(fresh, sizeof fresh, "%s.%d", given.save, (int)getpid());
+    bool replaced = cli_write_file(fresh, bytes_str(text)) && chmod(fresh, 0600) == 0 &&
+                    rename(fresh, given.save) == 0;
+    if (!replaced)
+        (void)snprintf(why, why_size, "cannot write %.400s: %s", given.save, strerror(errno));
+    (void)unlink(fresh);
+    free(text);
+    return replaced;
+}
+
+static bool has_local_copy(const Orrery__Notebook *file)
+{
+    Orrery__Notebook *local = notebook_read(cli_notebook_path());
+    bool has_copy = !file->damaged && notebook_contains(local, file);
+    orrery__notebook__free_unpacked(local, NULL);
+    return has_copy;
+}
+
+/* Merges the notebook into the --save file, also after a correction of the name. The work of
+ * another name is replaced, but only if the local notebook has all of it. Any other file is left
+ * untouched. */
+static int write_notebook_file(const Orrery__Notebook *book, const Orrery__Notebook *there)
 {
     char why[600];
     size_t added;
     struct stat s;
-    Orrery__Notebook *there = notebook_read(given.save);
-    bool foreign = count_entries(there) == 0 && stat(given.save, &s) == 0 && s.st_size > 0;
-    bool mixes =
-        given.student && *student_of(there) && !student_same(student_of(there), student_of(book));
-    orrery__notebook__free_unpacked(there, NULL);
-    if (mixes)
+    const char *name = student_of(book), *earlier = student_of(there);
+    bool mixes = given.student && *earlier && !student_same(earlier, name) &&
+                 !student_corrects(name, earlier);
+    if (mixes && !has_local_copy(there))
         return cli_fail(EXIT_BAD_USAGE, "%s was saved under another name; choose another file name",
                         given.save);
-    if (foreign)
+    if (count_entries(there) == 0 && stat(given.save, &s) == 0 && s.st_size > 0)
         return cli_fail(EXIT_BAD_USAGE,
                         "%s already exists and is not a notebook; choose another file name",
                         given.save);
     if (count_entries(book) == 0)
         return cli_fail(EXIT_BAD_USAGE, "your notebook is empty, so there is nothing to save");
-    if (!notebook_join(given.save, book, &added, why, sizeof why))
+    if (mixes ? !replace_file(book, why, sizeof why)
+              : !notebook_join(given.save, book, &added, why, sizeof why))
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
+    if (mixes)
+        cli_fail(0,
+                 "%s no longer has the work that was done as %s, but your notebook keeps it. If it "
+                 "is yours, save the file again without --student.",
+                 given.save, earlier);
+    if (there->damaged)
+        cli_fail(0, "part of %s is damaged, so save to a new file before you hand it in",
+                 given.save);
+    return EXIT_DONE;
+}
+
+static int save_notebook_file(const Orrery__Notebook *book)
+{
+    Orrery__Notebook *there = notebook_read(given.save);
+    int code = write_notebook_file(book, there);
+    orrery__notebook__free_unpacked(there, NULL);
+    if (code != EXIT_DONE)
+        return code;
     printf("Saved your notebook to %s (%s)\n", cli_clean(given.save), describe_contents(book));
     if (!*student_of(book))
         puts("The notebook has no name. You can add one with --student NAME, but tasks that you "

@@ -177,14 +177,15 @@ static void print_list(const struct labs *labs, Orrery__Labs *found)
 /* Keeps only the problem set's tasks in `found`, and prints the problem set's other items. */
 static bool filter_and_print_problem_set(const struct labs *labs, Orrery__Labs *found)
 {
-    const char *names[LAB_LIST_MAX];
     struct buf link = {0};
     Orrery__ProblemSet *a = problem_set_read(labs, given.problem_set);
     if (!a)
         return false;
+    const char **names = must_alloc(a->n_items, sizeof *names);
     for (size_t i = 0; i < a->n_items; i++)
         names[i] = a->items[i]->task;
     keep_named_tasks(found, names, a->n_items);
+    free(names);
     problem_set_link(a, given.site, &link);
     if (!given.json)
         printf("%s\n%.*s\n\n", *a->title ? cli_clean(a->title) : "Problem set", (int)link.len,

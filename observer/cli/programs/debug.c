@@ -260,10 +260,11 @@ static int refuse_events(const char *list, const char *recording)
     return EXIT_BAD_USAGE;
 }
 
-static bool find_latest_failure(char path[PATH_ROOM], char event[EVENT_WORD_SIZE])
+static bool find_latest_failure(struct latest_test *test, char event[EVENT_WORD_SIZE])
 {
     char why[600];
-    struct timeline *t = latest_test_find(path) ? timeline_open(path, why, sizeof why) : NULL;
+    struct timeline *t =
+        latest_test_find(test) ? timeline_open(test->recording, why, sizeof why) : NULL;
     uint64_t failure = t ? try_leads_find_failure(t) : 0;
     timeline_free(t);
     (void)snprintf(event, EVENT_WORD_SIZE, "e%" PRIu64, failure);
@@ -285,13 +286,14 @@ int debug_main(const struct cli_command *c, int argc, char **argv)
         return cli_bad_usage(
             c, "debug needs your program, as in 'orrery debug -- python3 node.py', which stops at "
                "the latest failure. To stop elsewhere, put a recording and an event before --");
-    char latest[PATH_ROOM], failure[EVENT_WORD_SIZE];
+    struct latest_test latest;
+    char failure[EVENT_WORD_SIZE];
     if (words.n == 0) {
-        if (!find_latest_failure(latest, failure))
+        if (!find_latest_failure(&latest, failure))
             return cli_fail(EXIT_BAD_USAGE,
-                            "there is no recent failure of a simulated test; run 'orrery try' with "
+                            "the latest test recorded no simulated failure; run 'orrery try' with "
                             "--seeds, or put a recording and an event before --");
-        words.words[0] = latest;
+        words.words[0] = latest.recording;
         words.words[1] = failure;
     }
     size_t n = parse_events(words.words[1], events);

@@ -9,6 +9,7 @@
 #include "cli/common/viewing.h"
 #include "cli/programs/latest_test.h"
 #include "course/try_notice.h"
+#include "storage/run_priority.h"
 #include "timeline/merged_log.h"
 #include "timeline/program_names.h"
 #include "timeline/schema/text.h"
@@ -261,26 +262,41 @@ static int print_built_in_node(const struct cli_command *c, struct client *clien
     return EXIT_DONE;
 }
 
-static int print_ended_run(const char *path)
+static int print_ended_run(const char *what, const char *path)
 {
-    cli_fail(0, "the run has ended, so this log comes from its recording, %s",
+    cli_fail(0, "%s has ended, so this log comes from its recording, %s", what,
              strrchr(path, '/') + 1);
     return print_recording(path);
 }
 
+/* A built-in protocol's log needs a node, so a bare `log` means the latest test. That does not hold
+ * if the user has since started a run from the terminal. */
+static bool means_latest_test(struct latest_test *test)
+{
+    static char names[RUNS_LISTED_MAX][RUN_NAME_MAX];
+    struct paths paths;
+    char why[600], socket[PATH_ROOM];
+    if (given.run || given.follow || !latest_test_find(test) ||
+        !paths_make(&paths, why, sizeof why))
+        return false;
+    for (size_t i = runs_list(&paths, names); i-- > 0;)
+        if (given.node || (run_get_priority(&paths, names[i]) == RUN_FROM_TERMINAL &&
+                           paths_socket(&paths, names[i], socket, sizeof socket) &&
+                           cli_modified_ns(socket) > test->ended_ns))
+            return false;
+    return true;
+}
+
 static int print_live_run(const struct cli_command *c, struct client *client)
 {
+    struct latest_test test;
     (void)client_ask_status(client);
     Orrery__Tell *tell = next_answer(client, ORRERY__TELL__KIND_STATUS);
     if (!tell)
         return cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client->run);
-    /* A built-in protocol's log needs a node, so a bare `log` beside a lab means the user's test.
-     */
-    char path[PATH_ROOM];
-    bool is_bare = !given.node && !given.run && !given.follow;
-    int code = tests_program(tell->status->run)    ? print_live_program(client, tell->status)
-               : is_bare && latest_test_find(path) ? print_ended_run(path)
-                                                   : print_built_in_node(c, client);
+    int code = tests_program(tell->status->run) ? print_live_program(client, tell->status)
+               : means_latest_test(&test) ? print_ended_run("your latest test", test.recording)
+                                          : print_built_in_node(c, client);
     orrery__tell__free_unpacked(tell, NULL);
     return code;
 }
@@ -308,8 +324,12 @@ int log_main(const struct cli_command *c, int argc, char **argv)
         client_close(&client);
         return code;
     }
-    if (given.follow || !cli_newest_recording(given.run, newest) ||
-        !is_recording_of_program(newest))
-        return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    return print_ended_run(newest);
+    struct latest_test test = {0};
+    if (means_latest_test(&test))
+        return print_ended_run("your latest test", test.recording);
+    if (given.run && !given.follow && cli_newest_recording(given.run, newest))
+        return print_ended_run("the run", newest);
+    if (test.ended_ns && !*test.recording)
+        cli_fail(0, "your latest test left no recording; to record a test that passes, add --sim");
+    return cli_fail(EXIT_BAD_USAGE, "%s", why);
 }

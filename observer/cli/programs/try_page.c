@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-enum { LOOK_MS = 250, RELOAD_MS = 3000 };
+enum { LOOK_MS = 250, RELOAD_MS = 3000, FIRST_VISIT_MS = 120000 };
 
 bool try_page_open(struct try_page *page, struct uv_loop_s *loop, uint64_t port,
                    const struct session_options *session, char *why, size_t why_size)
@@ -26,26 +26,28 @@ bool try_page_open(struct try_page *page, struct uv_loop_s *loop, uint64_t port,
     return run != NULL;
 }
 
-/* Stops serving the page once no browser has been connected for RELOAD_MS. The delay gives a
- * browser time to reload the page. */
+/* Stops serving the page once no browser has been connected for a while. The delay gives a browser
+ * time to reload the page. */
 static void close_if_no_browser(void *ctx)
 {
     struct try_page *page = ctx;
-    page->alone_ms = runs_have_pages(page->runs) ? 0 : page->alone_ms + LOOK_MS;
-    if (page->alone_ms >= RELOAD_MS)
+    page->wait_ms = runs_have_pages(page->runs) ? RELOAD_MS : page->wait_ms - LOOK_MS;
+    if (page->wait_ms <= 0)
         try_page_close(page);
 }
 
-void try_page_close_when_unused(struct try_page *page)
+void try_page_close_when_unused(struct try_page *page, bool expects_visit)
 {
     if (page->closing)
         return;
     bool shown = runs_have_pages(page->runs);
-    if (shown) {
+    if (shown)
         printf("\nThe page stays available until you close it or press Ctrl-C.\n");
-        (void)fflush(stdout);
-    }
-    page->alone_ms = shown ? 0 : RELOAD_MS;
+    else if (expects_visit)
+        printf("\nTo see what happened, open the sandbox within %d minutes. Ctrl-C ends it now.\n",
+               FIRST_VISIT_MS / 60000);
+    (void)fflush(stdout);
+    page->wait_ms = shown ? RELOAD_MS : expects_visit ? FIRST_VISIT_MS : 0;
     page->linger = timer_start(page->loop, 0, LOOK_MS, close_if_no_browser, page);
 }
 

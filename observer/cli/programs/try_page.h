@@ -9,8 +9,7 @@ struct try_page {
     struct runs *runs;
     struct web *web;
     struct timer *linger;
-    /* How long no browser has been connected. Counting starts when the run ends. */
-    uint32_t alone_ms;
+    int32_t wait_ms; /* After the run has ended, how much longer to wait for a browser. */
     char url[400];
     bool closing;
     void (*closed)(void *ctx);
@@ -21,8 +20,9 @@ struct try_page {
  * Returns false and sets `why` on failure. Close and free the page even after a failure. */
 bool try_page_open(struct try_page *page, struct uv_loop_s *loop, uint64_t port,
                    const struct session_options *session, char *why, size_t why_size);
-/* Call this when the run ends. The page is served until the last browser disconnects. */
-void try_page_close_when_unused(struct try_page *page);
+/* Call this when the run ends. The page is served until the last browser disconnects. With
+ * `expects_visit`, it also waits for a user who has had no time to open the URL. */
+void try_page_close_when_unused(struct try_page *page, bool expects_visit);
 void try_page_close(struct try_page *page); /* Stops serving the page and ends the run. */
 void try_page_free(struct try_page *page);  /* Call this after the event loop has returned. */
 

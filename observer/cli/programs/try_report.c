@@ -2,6 +2,7 @@
 
 #include "cli/common/cli.h"
 #include "cluster/units.h"
+#include "cluster/wrap.h"
 #include "incident.pb-c.h"
 #include "timeline/schema/text.h"
 
@@ -14,16 +15,7 @@ enum { WIDTH = 100, LABEL_COLUMNS = 13, STEP_COLUMNS = 21 };
  * column. */
 static void print_wrapped(struct bytes text, size_t at)
 {
-    for (size_t room = WIDTH - at; text.len > room;) {
-        size_t n = room;
-        while (n > 0 && text.base[n] != ' ')
-            n--;
-        if (n == 0)
-            break;
-        printf("%.*s\n%*s", (int)n, (const char *)text.base, (int)at, "");
-        text = bytes_of(text.base + n + 1, text.len - n - 1);
-    }
-    printf("%.*s\n", (int)text.len, (const char *)text.base);
+    wrap_print_bytes(text, at, WIDTH);
 }
 
 /* Prints one labeled row, and then clears `text` for the next row. */

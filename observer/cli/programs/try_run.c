@@ -10,6 +10,7 @@
 #include "base/check.h"
 #include "base/roster.h"
 #include "check/checker.h"
+#include "cli/programs/latest_test.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "io/ending.h"
@@ -300,6 +301,7 @@ static void on_ready(void *ctx, bool up, const char *sentence)
 {
     struct run *r = ctx;
     r->up = up;
+    latest_test_remember(session_recording(r->session)); /* In case this process is killed. */
     if (!up)
         cli_fail(0, "%s", sentence);
     /* End a headless session that failed to start. Other sessions end when their page closes. */
@@ -349,10 +351,11 @@ static void on_ended(void *ctx)
         cli_fail(0, "%s", session_trouble(r->session));
     if (r->code < 0 && !r->options->record && *session_recording(r->session))
         (void)unlink(session_recording(r->session));
+    latest_test_remember(session_recording(r->session));
     if (r->options->headless)
         close_signal_handlers(r);
     else
-        try_page_close_when_unused(&r->page);
+        try_page_close_when_unused(&r->page, r->options->sandbox && r->up && r->broken);
 }
 
 static void on_interrupt(void *ctx)

@@ -107,8 +107,7 @@ static void print_heading(void *ctx, struct session *session, const char *url)
            session_seed(session));
     if (!o->headless)
         printf("Open the sandbox at %s\n", url);
-    printf("In another terminal, type 'orrery' followed by a command, such as 'pause', 'ask' or "
-           "'incidents'.\n"
+    printf("In another terminal, run commands such as 'orrery pause n1' or 'orrery incidents'.\n"
            "To repair all faults and check the run, use '%s do clients finish'. Ctrl-C ends it at "
            "once.\n",
            cli_invocation());

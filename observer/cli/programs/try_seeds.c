@@ -9,6 +9,7 @@
 #include "sim/program/program_file.h"
 
 #include "base/lines.h"
+#include "cli/programs/latest_test.h"
 #include "cluster/progress.h"
 #include "course/assignment.h"
 #include "storage/paths.h"
@@ -84,6 +85,7 @@ static void record_run(const struct campaign *c, const struct try_options *o,
                                    .explain = true,
                                    .finished = read_timeline,
                                    .ctx = report});
+    latest_test_remember(report->recording);
     progress_clear();
 }
 
@@ -403,6 +405,7 @@ int try_seeds_run(struct try_workers *workers, const struct try_options *options
     struct campaign c = {.options = *options, .workers = workers, .json = json};
     struct try_case result = {0};
     c.options.seed = options->seed ? options->seed : 1;
+    latest_test_remember("");
     int code = run_campaign(&c, &result);
     progress_end();
     try_case_free(&result);

@@ -238,6 +238,8 @@ static bool open_run_or_recording(struct event_query *a)
     if (a->recording)
         cli_fail(0, "the run %s has ended, so this answer comes from its recording, %s",
                  timeline_info(a->recording)->name, strrchr(past, '/') + 1);
+    if (a->recording)
+        cli_tell_trouble(a->recording);
     return a->recording != NULL;
 }
 

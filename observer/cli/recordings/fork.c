@@ -217,5 +217,9 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     const char *path = cli_recording(words.words[0]);
     if (access(path, F_OK) < 0 && run_name_ok(path) && !(path = recording_of(path)))
         return EXIT_BAD_USAGE;
+    struct timeline *t = timeline_open(path, why, sizeof why);
+    if (t && timeline_damage(t))
+        cli_fail(0, "%s", timeline_damage(t));
+    timeline_free(t);
     return run_fork(&fork, path, end + 1 < argc ? (const char *const *)argv + end + 1 : NULL);
 }

@@ -1,6 +1,7 @@
 /* orrery recordings: those in the state folder; and what the page can do to one. */
 #include "cli/common/cli.h"
 #include "cli/common/client.h"
+#include "cli/programs/latest_test.h"
 
 #include "cluster/units.h"
 #include "storage/paths.h"
@@ -8,8 +9,8 @@
 #include "timeline/schema/text.h"
 #include "timeline/timeline.h"
 
+#include <dirent.h>
 #include <errno.h>
-#include <glob.h>
 #include <inttypes.h>
 #include <limits.h>
 #include <poll.h>
@@ -62,26 +63,36 @@ void cli_tell_trouble(struct timeline *t)
         cli_fail(0, "%s", trouble);
 }
 
+int64_t cli_modified_ns(const char *path)
+{
+    struct stat file;
+    return stat(path, &file) == 0 ? file.st_mtim.tv_sec * 1000000000 + file.st_mtim.tv_nsec : 0;
+}
+
 bool cli_newest_recording(const char *run, char path[PATH_ROOM])
 {
     static char names[RUNS_LISTED_MAX][RUN_NAME_MAX];
     struct paths paths;
-    struct stat st;
-    glob_t found;
-    char why[600], pattern[PATH_ROOM + 80];
-    time_t newest = 0;
+    struct latest_test test;
+    char why[600], file[PATH_ROOM];
+    int64_t newest = 0;
     if (!paths_make(&paths, why, sizeof why) || (!run && runs_list(&paths, names) > 0) ||
         (run && !run_name_ok(run)))
         return false;
-    snprintf(pattern, sizeof pattern, "%s/%s*.orr", paths.recordings, run ? run : "");
-    if (glob(pattern, 0, NULL, &found) != 0)
-        return false;
-    for (size_t i = 0; i < found.gl_pathc; i++)
-        if (stat(found.gl_pathv[i], &st) == 0 && st.st_mtime >= newest) {
-            newest = st.st_mtime;
-            snprintf(path, PATH_ROOM, "%s", found.gl_pathv[i]);
+    if (!run && latest_test_find(&test)) {
+        newest = test.ended_ns;
+        memcpy(path, test.recording, PATH_ROOM);
+    }
+    DIR *folder = opendir(paths.recordings);
+    for (const struct dirent *entry; folder && (entry = readdir(folder));)
+        if ((!run || strncmp(entry->d_name, run, strlen(run)) == 0) &&
+            recording_path(paths.recordings, entry->d_name, file, sizeof file, why, sizeof why) &&
+            cli_modified_ns(file) > newest) {
+            newest = cli_modified_ns(file);
+            memcpy(path, file, PATH_ROOM);
         }
-    globfree(&found);
+    if (folder)
+        closedir(folder);
     return newest > 0;
 }
 

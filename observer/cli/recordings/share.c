@@ -45,6 +45,7 @@ static int share_recording(const char *path, const Orrery__ShareAsk *ask)
     struct timeline *t = timeline_open(path, why, sizeof why);
     if (!t)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    cli_tell_trouble(t);
     lab_inputs_read(&lab, t);
     const struct share_source of = {
         .view = timeline_view_new(t), .lab = &lab, .at_ns = ask->at_ns, .event = ask->event};

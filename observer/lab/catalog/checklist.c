@@ -79,35 +79,58 @@ static const Orrery__NotebookEntry *find_latest(const struct builder *b, const c
     return NULL;
 }
 
-static bool has_old_answer(const struct builder *b, const char *lab, const char *exercise)
+struct walkthrough_work checklist_walkthrough_work(const Orrery__Lab *lab,
+                                                   const Orrery__Notebook *notebook,
+                                                   entry_filter *counts, const void *ctx)
 {
-    for (size_t i = 0; i < b->notebook->n_entries; i++) {
-        const Orrery__NotebookEntry *e = b->notebook->entries[i];
-        if (strcmp(e->lab, lab) == 0 && strcmp(e->exercise, exercise) == 0 &&
-            strverscmp(e->version, "1.5") < 0 && student_owns(b->student, e))
-            return true;
+    struct walkthrough_work work = {0};
+    bool took_part = false;
+    for (size_t i = 0; i < lab->n_exercises; i++) {
+        bool answered = false;
+        for (size_t k = 0; k < notebook->n_entries && !answered; k++) {
+            const Orrery__NotebookEntry *e = notebook->entries[k];
+            answered = strcmp(e->lab, lab->name) == 0 &&
+                       strcmp(e->exercise, lab->exercises[i]->name) == 0 && counts(ctx, e);
+        }
+        work.required += !lab->exercises[i]->optional;
+        work.answered += answered && !lab->exercises[i]->optional;
+        took_part |= answered;
     }
-    return false;
+    char id[3 * LAB_NAME_MAX];
+    (void)snprintf(
+        id, sizeof id, "%s:%s",
+        checklist_kind_name(strchr(lab->name, '/') ? ITEM_KIND(CHAPTER) : ITEM_KIND(WALKTHROUGH)),
+        lab->name);
+    for (size_t i = 0; i < notebook->n_attempts && !work.required; i++) {
+        const Orrery__NotebookEntry *e = notebook->attempts[i];
+        took_part |= strcmp(e->lab, id) == 0 && e->attempt->passed && counts(ctx, e);
+    }
+    work.complete = took_part && work.answered == work.required;
+    return work;
 }
 
-/* A walkthrough is done once the learner has answered its questions and reached its end. Grading
- * needs only the answers, and so did the check mark before version 1.5. */
+static bool is_own(const void *student, const Orrery__NotebookEntry *entry)
+{
+    return student_owns(student, entry);
+}
+
+static bool is_own_before_1_5(const void *student, const Orrery__NotebookEntry *entry)
+{
+    return strverscmp(entry->version, "1.5") < 0 && student_owns(student, entry);
+}
+
+/* The check mark also waits for the walkthrough's end, so that Continue does not skip the last
+ * steps. Before version 1.5 it did not, and that work stays done. */
 static void add_walkthrough(const struct builder *b, Orrery__ChecklistItem__Kind kind,
                             const Orrery__Lab *lab)
 {
     Orrery__ChecklistItem *item = add_item(b, kind, lab->name, lab->title);
-    size_t answered = 0, required = 0, old = 0;
-    for (size_t i = 0; i < lab->n_exercises; i++) {
-        const Orrery__NotebookEntry *answer = find_latest(b, lab->name, lab->exercises[i]->name);
-        required += !lab->exercises[i]->optional;
-        answered += answer && !lab->exercises[i]->optional;
-        old +=
-            !lab->exercises[i]->optional && has_old_answer(b, lab->name, lab->exercises[i]->name);
-        note_work(item, answer);
-    }
-    if (old > 0 && old == required)
+    for (size_t i = 0; i < lab->n_exercises; i++)
+        note_work(item, find_latest(b, lab->name, lab->exercises[i]->name));
+    if (checklist_walkthrough_work(lab, b->notebook, is_own_before_1_5, b->student).complete)
         item->state = ITEM_STATE(DONE);
-    else if (answered < required && item->state == ITEM_STATE(DONE))
+    else if (item->state == ITEM_STATE(DONE) &&
+             !checklist_walkthrough_work(lab, b->notebook, is_own, b->student).complete)
         item->state = ITEM_STATE(SHOWN);
 }
 

@@ -11,6 +11,19 @@
  * the notebook's current student. Free the result with orrery__checklist__free_unpacked(). */
 Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *catalog,
                                   const Orrery__Notebook *notebook);
+
+struct walkthrough_work {
+    size_t answered, required; /* Neither counts optional questions. */
+    /* Every required question has an answer, even a wrong one. If none is required, the learner has
+     * answered an optional one or reached the end. */
+    bool complete;
+};
+typedef bool entry_filter(const void *ctx, const Orrery__NotebookEntry *entry);
+/* Applies the rule for both the check mark and the grade to the entries that `counts` accepts. */
+struct walkthrough_work checklist_walkthrough_work(const Orrery__Lab *lab,
+                                                   const Orrery__Notebook *notebook,
+                                                   entry_filter *counts, const void *ctx);
+
 /* Return words such as "puzzle" and "done". */
 const char *checklist_kind_name(Orrery__ChecklistItem__Kind kind);
 const char *checklist_state_name(Orrery__ChecklistItem__State state);

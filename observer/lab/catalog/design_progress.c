@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,6 +36,15 @@ struct design_action *design_list_actions(const Orrery__Notebook *notebook, cons
 bool design_is_complete(const struct design_progress *p)
 {
     return p->n_answers == DESIGN_ANSWERS_NEEDED;
+}
+
+void design_describe_self_check(const struct design_progress *p, char into[DESIGN_SELF_CHECK_MAX])
+{
+    *into = '\0';
+    if (p->checks)
+        (void)snprintf(into, DESIGN_SELF_CHECK_MAX,
+                       "Check yourself: %u of %u right on the first try", p->first_tries,
+                       p->checks);
 }
 
 static bool is_open(const struct situation_progress *s)

@@ -5,7 +5,7 @@
 
 #include "lab/catalog/task_file.h"
 
-enum { DESIGN_ANSWERS_NEEDED = 2 };
+enum { DESIGN_ANSWERS_NEEDED = 2, DESIGN_SELF_CHECK_MAX = 80 };
 
 struct situation_progress {
     bool seen;
@@ -42,6 +42,8 @@ struct design_progress design_progress_read(const Orrery__Notebook *notebook, co
                                             const char *student);
 
 bool design_is_complete(const struct design_progress *p);
+/* Writes the results of "Check yourself" as a phrase, or "" if the learner has not used it. */
+void design_describe_self_check(const struct design_progress *p, char into[DESIGN_SELF_CHECK_MAX]);
 /* Returns whether the problem could still be completed without this situation. */
 bool design_can_forfeit(const struct design_progress *p, const Orrery__Design *design,
                         uint32_t situation);

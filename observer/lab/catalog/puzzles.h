@@ -10,5 +10,7 @@ const Orrery__PuzzleTitle *puzzle_find(const Orrery__Sandbox *board, const char 
 /* Gives the lab at `path` its stage's puzzles if it lists none. Then removes, with a warning, each
  * puzzle that the stage lacks or that does not fit the lab's cluster. */
 void puzzles_select(const char *path, struct lab_file *file);
+/* Returns whether puzzles_select() removes this puzzle, or any puzzle if `name` is NULL. */
+bool puzzle_is_left_out(const char *path, const char *name);
 
 #endif

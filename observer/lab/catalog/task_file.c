@@ -67,6 +67,9 @@ static void summarize_design(const Orrery__Notebook *notebook, Orrery__TaskSumma
         design_progress_read(notebook, summary->name, student_of(notebook));
     summary->solved = design_is_complete(&progress);
     summary->hints = progress.hints;
+    char self_check[DESIGN_SELF_CHECK_MAX];
+    design_describe_self_check(&progress, self_check);
+    message_set_text(&summary->self_check, self_check);
     for (size_t i = 0; !summary->solved && i < notebook->n_attempts; i++) {
         const Orrery__NotebookEntry *entry = notebook->attempts[i];
         if (!entry->attempt->passed || !design_is_work_on(entry, summary->name))

@@ -15,7 +15,7 @@
 #include <string.h>
 #include <yaml.h>
 
-enum { NAMES_MAX = 40, SKIP_DEPTH_MAX = 64 };
+enum { NAMES_MAX = 40, SKIP_DEPTH_MAX = 64, PROBLEM_SET_ITEMS_MAX = 1000 };
 
 struct reading {
     struct lab_file *file;
@@ -224,7 +224,7 @@ static char *take_text(struct reading *r, const char *name)
         return NULL;
     }
     if (n == 0 && strcmp(name, "wrong") != 0) { /* Of a right answer there is nothing to say. */
-        fault(r, "%s is empty: give it a value or leave it out", name);
+        fault(r, "%s is empty: give it a value, or remove the key if it is optional", name);
         return NULL;
     }
     char *copy = malloc(n + 1);
@@ -378,8 +378,10 @@ static void read_element(struct reading *r, const ProtobufCFieldDescriptor *fiel
                          void ***list)
 {
     void *element = NULL;
-    if (*n == LAB_LIST_MAX) {
-        fault(r, "%s has too many elements: the limit is %d", field->name, LAB_LIST_MAX);
+    bool is_problem_set = field->descriptor == &orrery__problem_set_item__descriptor;
+    size_t limit = is_problem_set ? PROBLEM_SET_ITEMS_MAX : LAB_LIST_MAX;
+    if (*n == limit) {
+        fault(r, "%s has too many elements: the limit is %zu", field->name, limit);
         skip(r);
     } else if (field->descriptor == &orrery__phrase__descriptor && is(r, YAML_SCALAR_EVENT)) {
         element = read_plain_phrase(r, field->name);

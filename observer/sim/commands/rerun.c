@@ -231,6 +231,8 @@ int rerun_command(const char *path, uint32_t node, uint32_t boot, uint64_t to, b
         (void)fprintf(stderr, "orrery: %s\n", why);
         return EXIT_USAGE;
     }
+    if (timeline_damage(t))
+        (void)fprintf(stderr, "orrery: %s\n", timeline_damage(t));
     uint64_t until = to ? to : UINT64_MAX;
     struct life l = {.timeline = t, .node = node};
     l.boot = boot ? boot : newest_boot(t, node, until);

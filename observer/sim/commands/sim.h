@@ -14,8 +14,9 @@
  *   sim PROTOCOL --seeds N [--from S]    ends with "N seeds, F failed"
  *   sim PROTOCOL --seed S                one seed; prints "hash HEX", of all events in order
  *   --record FILE  --flaw FLAW  --set KEY=VALUE  --nodes N  --jobs N  --shrink  --verbose  --json
- */
-int sim_command(int argc, char **argv);
+ *
+ * If `typed_name` is not NULL, printed commands use it instead of the protocol's name. */
+int sim_command(int argc, char **argv, const char *typed_name);
 
 /* Executes a recorded life again from its events alone, and compares every event that it produces
  * with the recorded one. `boot` 0: the newest life that began before `to`; `to` 0: to its end.

@@ -32,6 +32,7 @@ struct session {
     const char *settings[LIST_MAX];
     const char *flaws[LIST_MAX];
     const char *record;
+    const char *typed_name; /* The user's word for the protocol, such as a lab's name, or NULL. */
     bool one;
     bool shrink;
     bool verbose;
@@ -90,7 +91,8 @@ static void print_word(const char *before, const char *word)
 static void print_replay(const struct session *s, uint64_t seed)
 {
     const struct trial_wish *w = &s->campaign.wish;
-    (void)printf("orrery sim %s --seed %" PRIu64, w->protocol, seed);
+    (void)printf("orrery sim %s --seed %" PRIu64, s->typed_name ? s->typed_name : w->protocol,
+                 seed);
     if (w->edition)
         (void)printf(" --edition %u", w->edition);
     if (w->nodes)
@@ -102,7 +104,7 @@ static void print_replay(const struct session *s, uint64_t seed)
     for (size_t i = 0; i < w->n_settings; i++)
         print_word(" --set", w->settings[i]);
     for (size_t i = 0; i < w->n_flaws; i++)
-        print_word(" --flaw", w->flaws[i]);
+        print_word(" --bug", w->flaws[i]);
 }
 
 /* Where recordings of failing seeds go: the state folder, else here. */
@@ -456,7 +458,7 @@ static bool parse(struct session *s, int argc, char **argv, bool *help)
     return true;
 }
 
-int sim_command(int argc, char **argv)
+int sim_command(int argc, char **argv, const char *typed_name)
 {
     struct session s = {.campaign = {.from = 1, .done = done}};
     bool help = false;
@@ -468,6 +470,7 @@ int sim_command(int argc, char **argv)
         (void)fputs(usage, stdout);
         return 0;
     }
+    s.typed_name = typed_name;
     s.campaign.ctx = &s;
     s.campaign.wish.settings = s.settings;
     s.campaign.wish.flaws = s.flaws;

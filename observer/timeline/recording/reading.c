@@ -188,11 +188,18 @@ const char *reading_damage(struct reading *r)
             first = first ? first : r->events.all[i].first;
             lost += r->events.all[i].count;
         }
+    bool other_damage = false;
+    for (size_t i = 0; !r->looked_through && i < r->others.n; i++)
+        other_damage |= load_stored(r, &r->others.all[i], &c) < 0;
     if (lost)
         (void)snprintf(r->damage, sizeof r->damage,
                        "the recording is damaged: %" PRIu64
                        " of its events cannot be read, starting with e%" PRIu64,
                        lost, first);
+    else if (other_damage)
+        (void)snprintf(r->damage, sizeof r->damage,
+                       "the recording is damaged: its events are intact, but its walkthrough or "
+                       "other data cannot be read");
     r->looked_through = true;
     return *r->damage ? r->damage : NULL;
 }

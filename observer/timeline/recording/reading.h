@@ -28,7 +28,7 @@ bool reading_whole(struct reading *r);      /* It has an index: the writer ended
 uint64_t reading_cut_short_at(struct reading *r);
 bool reading_goes_on(struct reading *r);        /* Another process is writing it. */
 const char *reading_trouble(struct reading *r); /* Why recording ended early; or NULL. */
-/* Which events cannot be read, since the file is damaged; NULL: all can. Looks at all of their
+/* What cannot be read, because the file is damaged, or NULL. Looks at all of their
  * bytes, once. */
 const char *reading_damage(struct reading *r);
 
