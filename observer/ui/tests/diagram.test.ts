@@ -99,6 +99,20 @@ describe('a diagram', () => {
         },
     );
 
+    it.each([140, 190, 240, 280, 380])('labels a step on its own lane at a height of %i', (height) => {
+        const frame = layoutLaneFrame({ width: 1040, height, upright: false }, nodes);
+        for (const node of nodes) {
+            const sequence = {
+                ...sequenceOf([]),
+                steps: [{ atNs: 200 * ms, nodes: [node], mark: 'killed', offset: '' }],
+            };
+            const { labels } = layoutSequenceDiagram(sequence, frame, linearScale(sequence, frame.length), playhead);
+            const { y } = labels.find(({ text }) => text === 'killed')!;
+            const [nearest] = nodes.toSorted((a, b) => Math.abs(frame.across(a) - y) - Math.abs(frame.across(b) - y));
+            expect(nearest).toBe(node);
+        }
+    });
+
     it('keeps the numbers of simultaneous steps in order', () => {
         const steps = [500, 501, 502, 503, 504].map((at) => ({ atNs: at * ms, nodes: [2], mark: '', offset: '' }));
         const frame = layoutLaneFrame({ width: 1040, height: 190, upright: false }, nodes);

@@ -447,4 +447,21 @@ describe('persistent storage', () => {
         vi.unstubAllGlobals();
         expect(persist).toHaveBeenCalledTimes(1);
     });
+
+    it('is not assumed while the prompt is unanswered', async () => {
+        vi.resetModules();
+        const fresh = await import('../src/tab/persist.svelte');
+        const prompt = { answer: (granted: boolean): void => void granted };
+        vi.stubGlobal('navigator', { storage: { persist: () => new Promise((done) => (prompt.answer = done)) } });
+        vi.useFakeTimers();
+        fresh.persistence.refused = false;
+        fresh.requestPersistentStorage();
+        await vi.runAllTimersAsync();
+        expect(fresh.persistence.refused).toBe(true);
+        prompt.answer(true);
+        await vi.runAllTimersAsync();
+        vi.useRealTimers();
+        vi.unstubAllGlobals();
+        expect(fresh.persistence.refused).toBe(false);
+    });
 });

@@ -25,7 +25,7 @@ const {
     ORRERY_SEED: firstSeed = 7,
 } = process.env;
 const name = 'raft-replication'; // It shares its program with the other stages of its series.
-const students = ['', 'Ada', 'Ben'];
+const students = ['Ada', 'Ben'];
 const read = (path: string) => new Uint8Array(readFileSync(join(site, path)));
 const modules: Record<string, WebAssembly.Module> = {};
 const moduleAt = (path: string) => (modules[path] ??= new WebAssembly.Module(new Uint8Array(gunzipSync(read(path)))));
@@ -90,7 +90,10 @@ class Computer implements Workspace {
         return this.drafts.current(programId(this.assignment, language), student)?.source;
     }
 
+    /** The first name gets the unnamed work. */
     async rename(student: string): Promise<void> {
+        if (student !== this.student) this.drafts.claim(this.assignments, this.student);
+        for (const work of this.expected) work.owner ||= student;
         await this.ask({ case: 'notebook', value: create(NotebookAskSchema, { rename: true, student }) });
         await this.notebookFile('');
     }
@@ -128,15 +131,14 @@ class Computer implements Workspace {
     }
 
     workOf(student: string): Work[] {
-        return this.expected.filter(({ owner }) => owner === student || !owner);
+        return this.expected.filter(({ owner }) => owner === student);
     }
 
     expectLatestDrafts(): void {
         const edits = this.expected.filter(({ passed }) => !passed).sort((a, b) => b.time - a.time);
         for (const language of languageNames) {
             const latest = (owner: string) => edits.find((edit) => edit.owner === owner && edit.language === language);
-            for (const student of students)
-                expect(this.editor(language, student)).toBe((latest(student) ?? latest(''))?.source);
+            expect(this.editor(language)).toBe(latest(this.student)?.source);
         }
     }
 }
@@ -177,8 +179,12 @@ describe.runIf(site !== '')('students who share two computers', () => {
             const computers = [new Computer(), new Computer()];
             const files = [{ text: '', student: '', work: [] as Work[] }];
             for (const computer of computers) await computer.load();
+            const [first, second] = computers as [Computer, Computer];
+            first.edit(pick(languageNames), 1);
+            await first.test(first.drafts.language(first.assignment, ''), 2, 1);
+            for (const computer of [first, second]) await computer.rename(pick(students));
 
-            for (let time = 1; time <= 80; time++) {
+            for (let time = 3; time <= 80; time++) {
                 const here = pick(computers);
                 const edit = () => here.edit(pick(languageNames), time);
                 const actions = {
@@ -201,7 +207,7 @@ describe.runIf(site !== '')('students who share two computers', () => {
                 };
                 await pick<() => unknown>(Object.values(actions))();
                 here.expectLatestDrafts();
-                if (time % 10 === 0) await expectGrade(here, pick(students.slice(1)));
+                if (time % 10 === 0) await expectGrade(here, pick(students));
             }
         },
         120_000,

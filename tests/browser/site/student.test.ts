@@ -72,6 +72,31 @@ describe.runIf(site !== '')('a student', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('keeps the code after correcting the name, and leaves none to the next student', async () => {
+        const { page, complaints } = await openPrivate(browser, desk, 'dark');
+        const editor = page.getByRole('textbox', { name: 'Your program' });
+        async function openEditorAs(student: string): Promise<void> {
+            await page.goto(`${served.address}#/exercises?title=Lesson&programming=id-generator:1`);
+            await nameField(page).press('Control+a');
+            await nameField(page).pressSequentially(student);
+            await page.getByRole('link', { name: /1 point/ }).click();
+            await page.getByText(`Saved in this browser for ${student}`).waitFor();
+        }
+        await page.goto(`${served.address}#/assignment/id-generator`);
+        await editor.press('Control+a');
+        await editor.pressSequentially('// unnamed work');
+        for (const student of ['Student Onr', 'Student One']) {
+            await openEditorAs(student);
+            await editor.getByText('// unnamed work').waitFor();
+        }
+        await openEditorAs('Student Two');
+        await page.getByText('This browser has code that was written as Student Onr').waitFor();
+        expect(await editor.innerText()).not.toContain('unnamed work');
+        await press(page, 'Use the code of Student Onr');
+        await editor.getByText('// unnamed work').waitFor();
+        expect(complaints).toEqual([]);
+    });
+
     it('keeps the points and the code that version 1.0 stored, and shares the computer', async () => {
         const { page, context } = await openPrivate(browser, desk, 'light');
         await context.route('**/blank', (request) => request.fulfill({ contentType: 'text/html', body: '' }));

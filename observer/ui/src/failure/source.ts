@@ -1,6 +1,7 @@
 // Finds the line of a user's program that produced an event.
 import type { Session } from '../model/session.svelte';
 import type { SourceFrame, SourceSite } from '../wire/gen/source_pb';
+import { typed } from '../model/typed.svelte';
 
 /** The workbench runs the program inside the page, so it supplies the source lines itself, as a Svelte context. */
 export interface SourceProvider {
@@ -27,7 +28,7 @@ export const safeProgram = (command: string): string =>
 
 /** Returns the command that stops a debugger at the event, up to the place where the program is named. */
 export const debugCommand = (recording: string, event: number): string =>
-    `orrery debug ${quote(recording)} e${event} -- `;
+    `${typed.name} debug ${quote(recording)} e${event} -- `;
 
 /** Returns the innermost frame that is not just a helper for sending or reporting. */
 export const decidingFrame = (frames: readonly SourceFrame[]): SourceFrame | undefined =>

@@ -4,6 +4,7 @@
     import { eventName, grouped, instant } from '../model/format';
     import type { Session } from '../model/session.svelte';
     import { toLines, type LogLine } from './lines';
+    import { typed } from '../model/typed.svelte';
 
     interface Props {
         session: Session;
@@ -90,7 +91,7 @@
     {#if start > 0}
         <button type="button" class="earlierlines" onclick={showEarlier}>Show earlier lines ({grouped(start)})</button>
     {:else if lines.length === linesMax}
-        <p>The page keeps the last {grouped(linesMax)} lines. To see all of them, run <code>orrery log</code>.</p>
+        <p>The page keeps the last {grouped(linesMax)} lines. To see all of them, run <code>{typed.name} log</code>.</p>
     {/if}
     <ol>
         {#each shown as line (line.event)}

@@ -4,6 +4,7 @@ import { CheckResult, type CheckState } from '../wire/gen/lab_pb';
 import { ExportAskSchema, JudgeAskSchema, RecordingDoSchema, RecordingPartSchema, type Judgement, type Protocols, type Recording, type Recordings } from '../wire/gen/session_pb';
 import { inTab } from '../tab/here';
 import type { Answer, Question } from '../wire/socket';
+import { typed } from './typed.svelte';
 
 type Ask = (question: Question) => Promise<Answer>;
 
@@ -38,7 +39,7 @@ export function nameFor(name: string): string {
 
 /** Part by part, each once the one before has been taken. The name that it got. */
 export async function send(ask: Ask, file: Blob & { name: string }, progress: (share: number) => void): Promise<string> {
-    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB. Open it directly with orrery replay FILE --page.`);
+    if (file.size > sizeMost) throw new Error(`${file.name} is larger than 512 MB. Open it directly with ${typed.name} replay FILE --page.`);
     for (let at = 0; ; at += partSize) {
         const bytes = new Uint8Array(await file.slice(at, at + partSize).arrayBuffer());
         const last = at + partSize >= file.size;

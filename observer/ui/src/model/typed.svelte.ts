@@ -3,20 +3,21 @@
 
 class CommandFormatter {
     inShell = $state(true);
+    name = $state('orrery'); // A source checkout has no `orrery` on the PATH, so its commands start with the launcher.
 
     /** Formats a cluster command, such as "kill n2". */
     line(command: string): string {
-        return this.inShell ? `orrery ${command}` : command;
+        return this.inShell ? `${this.name} ${command}` : command;
     }
 
     /** Formats a cluster command, with a "$" prompt if the user has a shell. */
     prompted(command: string): string {
-        return this.inShell ? `$ orrery ${command}` : command;
+        return this.inShell ? `$ ${this.name} ${command}` : command;
     }
 
     /** Formats a command that needs the installed program, such as "export". Returns undefined on the static site. */
     program(words: string): string | undefined {
-        return this.inShell ? `orrery ${words}` : undefined;
+        return this.inShell ? `${this.name} ${words}` : undefined;
     }
 }
 

@@ -10,6 +10,7 @@
     import { inTab } from '../tab/here';
     import TaskList from '../task/TaskList.svelte';
     import NotebookFile from './NotebookFile.svelte';
+    import { typed } from '../model/typed.svelte';
 
     let { session }: { session: Session } = $props();
     let loaded = $state(false);
@@ -18,7 +19,9 @@
         if (session.line === 'open') void Promise.all([session.loadNotebook(), session.loadLabs()]).then(() => (loaded = true));
     });
     const entries = $derived([...session.notebook].sort((a, b) => Number(b.wallNs - a.wallNs)));
-    const worked = $derived(session.tasks.filter(task => task.solved || task.hints > 0));
+    const worked = $derived(session.tasks.filter(task => task.solved || task.hints > 0 || task.selfCheck));
+    const designs = $derived(worked.filter(task => task.design));
+    const tasks = $derived(worked.filter(task => !task.design));
     const passed = $derived(session.assignments.filter(assignment => assignment.passed).map(asTask));
     const started = $derived(session.labs.filter(lab => !itemsOf(session, lab.name).every(isOpen)));
     const met = $derived(entries.filter(e => e.met).length);
@@ -29,10 +32,12 @@
     <h1>{session.author ? `${session.author}’s notebook` : 'Notebook'}</h1>
     <p class="say">The notebook {session.carried ? 'compares each prediction' : 'keeps your progress, and compares your predictions'} with what actually happened. {#if entries.length > 0}{met} of {many(entries.length, 'prediction')} {met === 1 ? 'was' : 'were'} correct.{/if}</p>
     {#if session.carried}<p class="say"><a class="b pri" href={routeText({ page: 'run', name: session.runs[0]?.name ?? '' })}>Open the run {session.runs[0]?.name}</a></p>{/if}
+    {#if session.notebookDamaged}<p class="say badtext" role="alert">Part of your notebook is damaged, so some work may be missing. If you have a saved copy, import it.</p>{/if}
     {#if inTab && session.notebookFile}<NotebookFile {session} />{/if}
     {#each started as { name, title } (name)}<a class="path-row" href={overviewHref(name)}>{title} <Meter items={itemsOf(session, name)} /></a>{/each}
     {#if passed.length > 0}<TaskList title="Programming assignments" tasks={passed} />{/if}
-    {#if worked.length > 0}<TaskList title="Tasks" tasks={worked} />{/if}
+    {#if designs.length > 0}<TaskList title="Design problems" tasks={designs} />{/if}
+    {#if tasks.length > 0}<TaskList title="Tasks" {tasks} />{/if}
     {#each entries as e (e.run + e.exercise + e.wallNs)}
         <article class="entry">
             <p class="head">{#if session.carried}{session.titleOf(e.lab)}{:else}<a class="lnk" href={toRun('lab', e.lab)}>{session.titleOf(e.lab)}</a>{/if} <span class="qq">{when.format(new Date(Number(e.wallNs / 1000000n)))}, run <span class="mono">{e.run}</span></span></p>
@@ -40,7 +45,7 @@
             <dl class="kv"><dt>prediction</dt><dd>{e.mine}</dd><dt>result</dt><dd class:okt={e.met}>{e.measured}</dd>
                 {#if e.wrong}<dt>explanation</dt><dd>{e.wrong}</dd>{/if}
                 {#if e.events.length > 0}<dt>evidence</dt><dd class="mono">{e.events.map(id => `e${id}`).join(' ')}</dd>{/if}
-                {#if e.recording && !session.simulatesOnly}<dt>replay</dt><dd class="mono">orrery replay {e.recording}</dd>{/if}</dl>
+                {#if e.recording && !session.simulatesOnly}<dt>replay</dt><dd class="mono">{typed.name} replay {e.recording}</dd>{/if}</dl>
         </article>
     {:else}
         <p class="none qq">{#if !loaded}Loading your notebook…{:else}There are no predictions yet. Each lab asks you to predict what will happen, and your answers are saved {session.simulatesOnly ? 'in this browser' : 'on this machine'}.{/if}</p>

@@ -22,7 +22,11 @@
         await Promise.all([session.loadNotebook(), session.loadLabs()]);
         const { added, offered, damaged } = merged;
         const warning = damaged > 0 ? ' Part of the file is damaged, so some work may be missing.' : '';
-        session.say(`Added ${added} of ${many(offered, 'entry', 'entries')} to your notebook.${warning}`, damaged > 0);
+        const kept = merged.keptDraft
+            ? ' An editor already had newer or different code, so the imported program is under Earlier versions.'
+            : '';
+        const summary = `Added ${added} of ${many(offered, 'entry', 'entries')} to your notebook.`;
+        session.say(summary + kept + warning, damaged > 0);
     }
 </script>
 

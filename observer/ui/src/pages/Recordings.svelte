@@ -147,5 +147,5 @@
     {#if known && known.recordings.length === 0}
         <section class="none"><h2>There are no recordings yet.</h2><p>Start a lab or a <a class="lnk" href={routeText({ page: 'choose' })}>sandbox</a>, and Orrery records it automatically. You can also drop an <code>.orr</code> file here.</p></section>
     {:else if !known}<p class="none qq">{session.line === 'gone' ? 'The connection to the observer was lost.' : 'Loading the recordings…'}</p>
-    {:else}<p class="qq foot2">{#if typed.inShell}<code>orrery recordings</code> prints this list, and <code>orrery replay NAME --page</code> opens a recording.{/if}{#if known.more > 0} {many(known.more, 'older recording is', 'older recordings are')} not shown.{/if}</p>{/if}
+    {:else}<p class="qq foot2">{#if typed.inShell}<code>{typed.name} recordings</code> prints this list, and <code>{typed.name} replay NAME --page</code> opens a recording.{/if}{#if known.more > 0} {many(known.more, 'older recording is', 'older recordings are')} not shown.{/if}</p>{/if}
 </main>

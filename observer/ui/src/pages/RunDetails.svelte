@@ -26,6 +26,7 @@
     import Stepping from '../shell/Stepping.svelte';
     import Timeline from '../timeline/Timeline.svelte';
     import type { Inspection } from './inspection.svelte';
+    import { typed } from '../model/typed.svelte';
 
     interface Props {
         session: Session;
@@ -223,7 +224,7 @@
         <section class="ctl" aria-label="Cluster controls">
             <p class="qq">
                 This is a recording of {run.name}. You can inspect it, but you cannot change it.{#if session.carried && session.lab}{' '}To
-                    start a live run, use <code>orrery run {session.lab.name}</code>.{/if}{session.status?.trouble
+                    start a live run, use <code>{typed.name} run {session.lab.name}</code>.{/if}{session.status?.trouble
                     ? ` ${leftOff(session.status) ?? session.status.trouble}.`
                     : ''}
             </p>

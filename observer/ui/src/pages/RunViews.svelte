@@ -296,8 +296,8 @@
         else if (deed === 'copy' && typed.inShell)
             copy(
                 session.selected
-                    ? `orrery show e${session.selected.happening.ordinal} --causes`
-                    : `orrery run ${session.lab?.name ?? ''}`,
+                    ? `${typed.name} show e${session.selected.happening.ordinal} --causes`
+                    : `${typed.name} run ${session.lab?.name ?? ''}`,
             );
         else if (k === 'Escape' && looking.cutting) looking.cutting = false;
         else if (k === 'Escape' && looking.reckoning) looking.reckoning = false;

@@ -2,12 +2,13 @@
      columns. -->
 <script lang="ts">
     import type { Session } from '../model/session.svelte';
+    import { typed } from '../model/typed.svelte';
 
     let { session, event }: { session: Session; event: number } = $props();
     let openedEvent = $state(0);
 </script>
 
-<button type="button" class="b" title={`orrery show e${event} --source`} onclick={() => (openedEvent = event)}
+<button type="button" class="b" title={`${typed.name} show e${event} --source`} onclick={() => (openedEvent = event)}
     >Source</button
 >
 {#if openedEvent}

@@ -2,10 +2,16 @@
 import { localStore } from '../model/web-storage';
 
 const refusedKey = 'orrery-persistence-refused';
+const answerWaitMs = 2000;
 let asked = false;
 
-/** The browser's latest answer, which may be from an earlier visit. */
+/** Whether the storage is not known to be persistent. It may be the answer from an earlier visit. */
 export const persistence = $state({ refused: localStore.getItem(refusedKey) === 'true' });
+
+function remember(refused: boolean): void {
+    persistence.refused = refused;
+    localStore.setItem(refusedKey, String(refused));
+}
 
 async function isGranted(): Promise<boolean> {
     try {
@@ -22,8 +28,10 @@ async function isGranted(): Promise<boolean> {
 export function requestPersistentStorage(): void {
     if (asked) return;
     asked = true;
+    // The promise stays pending while the user ignores the prompt, and the storage is not persistent until then.
+    const unanswered = setTimeout(() => remember(true), answerWaitMs);
     void isGranted().then((granted) => {
-        persistence.refused = !granted;
-        localStore.setItem(refusedKey, String(!granted));
+        clearTimeout(unanswered);
+        remember(!granted);
     });
 }

@@ -16,6 +16,7 @@
     let warned = $state(false);
     let allNames = $state(false);
     let editing = $state(false);
+    let stillTyping = false; // The name has changed since the field got the focus.
     const otherNames = $derived([
         ...new Set([...session.otherStudents, ...browserDrafts.otherOwners(session.assignments, session.student)]),
     ]);
@@ -26,7 +27,9 @@
 
     function handleNameInput(): void {
         [typed, warned] = [field.value, false];
-        void saveStudentName(session, typed.trim());
+        const changes = typed.trim() !== session.student;
+        void saveStudentName(session, typed.trim(), stillTyping);
+        stillTyping ||= changes;
         clearTimeout(refresh);
         refresh = setTimeout(() => void session.loadLabs(), refreshMs);
     }
@@ -38,7 +41,8 @@
             return field.focus();
         }
         await session.notebookFile?.(''); // Another tab may have changed the name.
-        await saveStudentName(session, student);
+        await saveStudentName(session, student, false);
+        stillTyping = false;
         const name = `${student.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-').replace(/^-|-$/g, '') || 'orrery'}.notebook`;
         await downloadWork(session, name, allNames, 'Send this file to your teacher.');
     }
@@ -55,7 +59,7 @@
             bind:this={field}
             oninput={handleNameInput}
             onfocus={() => (editing = true)}
-            onblur={() => (editing = false)}
+            onblur={() => (editing = stillTyping = false)}
         />
     </label>
     <button

@@ -2,6 +2,7 @@
 import { localStore, readStoredList } from '../model/web-storage';
 import type { Session } from '../model/session.svelte';
 import type { RunInfo } from '../wire/gen/recording_pb';
+import { browserDrafts } from '../workbench/drafts';
 
 const unsavedKey = 'orrery-unsaved-name';
 const prefix = 'name:'; // The prefix distinguishes an empty name from a missing value.
@@ -17,12 +18,14 @@ export function belongsToClassmate(session: Session, run: RunInfo): boolean {
     return !!owner && owner !== session.student;
 }
 
-export async function saveStudentName(session: Session, student: string): Promise<void> {
+/** `stillTyping` means that the name being replaced was unfinished, so it does not claim the unnamed work. */
+export async function saveStudentName(session: Session, student: string, stillTyping: boolean): Promise<void> {
+    if (!stillTyping && student !== session.student) browserDrafts.claim(session.assignments, session.student);
     const owners = session.runs.map((run) => ({ id: runId(run), owner: ownerOf(run) ?? session.student }));
     localStore.setItem(ownersKey, JSON.stringify(owners));
     localStore.setItem(unsavedKey, prefix + student);
     try {
-        await session.rename(student);
+        await session.rename(student, stillTyping);
         await session.notebookFile?.(''); // Wait until the notebook has been written to IndexedDB.
         if (localStore.getItem(unsavedKey) === prefix + student) localStore.setItem(unsavedKey, '');
     } catch (error) {
@@ -34,5 +37,5 @@ export async function saveStudentName(session: Session, student: string): Promis
 export function savePendingStudentName(session: Session): void {
     const unsaved = localStore.getItem(unsavedKey);
     if (unsaved && !session.carried)
-        void saveStudentName(session, unsaved.slice(prefix.length)).then(() => session.loadLabs());
+        void saveStudentName(session, unsaved.slice(prefix.length), true).then(() => session.loadLabs());
 }

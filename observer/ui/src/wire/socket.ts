@@ -28,6 +28,7 @@ export interface Settings {
     after: (ms: number, then: () => void) => void;
 }
 
+const frameMaxBytes = 1 << 20;
 const firstWait = 250;
 const longestWait = 4000;
 
@@ -85,13 +86,15 @@ export class Wire {
     /** Answers that come in parts: each is shown to `isLast`, and the last one is the promise's. */
     askAll(question: Question, isLast: (answer: Answer) => boolean): Promise<Answer> {
         if (!this.greeted) return Promise.reject(new Refusal('The page is not connected to the observer.'));
-        const id = this.put(question);
-        return new Promise((done, failed) => this.waiting.set(id, { done, failed, isLast }));
+        return new Promise((done, failed) => this.waiting.set(this.put(question), { done, failed, isLast }));
     }
 
     private put(kind: Question): number {
         const id = ++this.number;
         const bytes = toBinary(AskSchema, create(AskSchema, { id: BigInt(id), kind }));
+        // The web server closes the connection rather than read a larger frame (FRAME_MAX in web/inside.h).
+        if (bytes.length > frameMaxBytes && this.socket && 'bufferedAmount' in this.socket)
+            throw new Refusal(`This ${kind.case === 'open' && kind.value.link ? 'link' : 'request'} is too large for Orrery to read. It has ${bytes.length} bytes.`);
         this.socket?.send(bytes as Uint8Array<ArrayBuffer>);
         return id;
     }

@@ -1,7 +1,8 @@
-// Stores each student's drafts in the browser. A draft without a name counts for every student who has none of their
-// own. When most of a draft is replaced, for example by a reset, the old code is kept as an earlier version.
+// Stores each student's drafts in the browser. A student without a draft continues the one from before a correction of
+// the name, or else the unnamed one, which the first name claims. When most of a draft is replaced, for example by a
+// reset, the old code is kept as an earlier version.
 import { SvelteMap } from 'svelte/reactivity';
-import { foldName, isSameStudent } from '../model/student-name';
+import { correctsName, foldName, isSameStudent } from '../model/student-name';
 import { localStore, readStoredList, type SafeStorage } from '../model/web-storage';
 import { languageNames, toLanguage, type Language } from './languages';
 
@@ -46,8 +47,14 @@ const ownedBy =
     ({ owner }: { owner?: string }): boolean =>
         owner !== undefined && isSameStudent(owner, student);
 
-const ownOrNameless = <T extends { owner: string }>(all: T[], student: string): T | undefined =>
-    all.find(ownedBy(student)) ?? all.find(ownedBy(''));
+const correctedBy =
+    (student: string) =>
+    ({ owner = '' }: { owner?: string }): boolean =>
+        !isSameStudent(owner, student) && correctsName(student, owner);
+
+/** `all` has the newest first. */
+const ownOrInherited = <T extends { owner: string }>(all: T[], student: string): T | undefined =>
+    all.find(ownedBy(student)) ?? all.find(correctedBy(student)) ?? all.find(ownedBy(''));
 
 function replacesMost(before: string, after: string): boolean {
     const shorter = Math.min(before.length, after.length);
@@ -81,7 +88,7 @@ export class Drafts {
 
     /** Returns the draft that the student's editor shows. */
     current(id: string, student: string): Draft | undefined {
-        return ownOrNameless(this.all(id), student);
+        return ownOrInherited(this.all(id), student);
     }
 
     /** The other names under which any of these assignments has a draft. */
@@ -101,16 +108,29 @@ export class Drafts {
         this.retry();
     }
 
+    /** Gives the unnamed code to `owner`, whose name is about to be replaced. If storage fails, it stays unnamed. */
+    claim(assignments: readonly Named[], owner: string): void {
+        if (isSameStudent(owner, '')) return;
+        this.retry();
+        for (const assignment of assignments) {
+            const hasUnnamed = languageNames.some((language) => this.own(programId(assignment, language), ''));
+            if (hasUnnamed) this.chooseLanguage(assignment, owner, this.language(assignment, owner));
+            for (const language of languageNames) this.claimProgram(programId(assignment, language), owner);
+        }
+    }
+
     retry(): void {
         for (const [key, edit] of this.unsaved) if (this.store(edit)) this.unsaved.delete(key);
         for (const [key, choices] of this.unsavedChoices) if (this.write(key, choices)) this.unsavedChoices.delete(key);
     }
 
     versions(id: string, student: string): Version[] {
-        const archived = this.archived(id).filter(({ owner }) => !owner || isSameStudent(owner, student));
-        const nameless = this.own(id, '');
-        const isHidden = nameless && nameless.source !== this.current(id, student)?.source;
-        return isHidden ? [...archived, { ...nameless, label: 'Without a name' }] : archived;
+        const shown = this.current(id, student);
+        const inherits = (work: { owner?: string }): boolean => !work.owner || correctedBy(student)(work);
+        const hidden = this.all(id)
+            .filter((draft) => inherits(draft) && draft.source !== shown?.source)
+            .map((draft) => ({ ...draft, label: draft.owner ? `Written as ${draft.owner}` : 'Without a name' }));
+        return [...this.archived(id).filter((version) => inherits(version) || ownedBy(student)(version)), ...hidden];
     }
 
     /** Returns false if the browser could not store the version. */
@@ -137,7 +157,8 @@ export class Drafts {
         return (
             choices.find(ownedBy(student))?.language ??
             preferred.find((language) => this.own(programId(assignment, language), student)) ??
-            preferred.find((language) => this.own(programId(assignment, language), '')) ??
+            choices.find(correctedBy(student))?.language ??
+            preferred.find((language) => this.current(programId(assignment, language), student)) ??
             toLanguage(inherited ?? this.storage.getItem('orrery-language'))
         );
     }
@@ -147,6 +168,20 @@ export class Drafts {
         this.unsavedChoices.set(`orrery-languages-${programId(assignment)}`, [{ owner, language }, ...others]);
         this.storage.setItem('orrery-language', language);
         this.retry();
+    }
+
+    private claimProgram(id: string, owner: string): void {
+        const versions = this.archived(id);
+        const claimed = versions.map((version) => (version.owner ? version : { ...version, owner }));
+        if (versions.some((version) => !version.owner) && !this.write(`orrery-versions-${id}`, claimed)) return;
+        const stored = this.stored(id);
+        const unnamed = stored.find(ownedBy(''));
+        if (!unnamed) return;
+        const named = stored.filter((draft) => !ownedBy('')(draft));
+        const shown = ownOrInherited(named, owner);
+        if (shown && shown.source !== unnamed.source && !this.archive(id, owner, unnamed.source, 'Without a name'))
+            return;
+        this.replaceStored(id, shown ? named : [{ ...unnamed, owner }, ...named]);
     }
 
     private choices(assignment: Named): Choice[] {
@@ -173,8 +208,11 @@ export class Drafts {
                 source === base ? replacesMost(source, draft.source) && 'Before a large edit' : 'From another tab';
             if (label && !this.archive(id, draft.owner, source, label)) return false;
         }
-        if (!this.write(`orrery-drafts-${id}`, [draft, ...stored.filter((one) => !replaced.includes(one))]))
-            return false;
+        return this.replaceStored(id, [draft, ...stored.filter((one) => !replaced.includes(one))]);
+    }
+
+    private replaceStored(id: string, drafts: readonly Draft[]): boolean {
+        if (!this.write(`orrery-drafts-${id}`, drafts)) return false;
         this.storage.setItem(`orrery-code-${id}`, '');
         return true;
     }

@@ -6,8 +6,9 @@ import { isSameStudent } from '../model/student-name';
 import type { MergedNotebook } from '../tab/notebook';
 import { NotebookEntrySchema, type NotebookEntry } from '../wire/gen/lab_pb';
 import { NotebookAskSchema } from '../wire/gen/session_pb';
-import { browserDrafts, programId, type Drafts, type Named } from './drafts';
+import { browserDrafts, programId, type Draft, type Drafts, type Named } from './drafts';
 import { languageNames, languages, toLanguage } from './languages';
+import { typed } from '../model/typed.svelte';
 
 export type Workspace = Pick<Session, 'ask' | 'notebookFile' | 'assignments' | 'student'>;
 
@@ -22,8 +23,14 @@ function draftEntries(drafts: Drafts, assignment: Named, student: string): Noteb
         attempt: {},
         wallNs: BigInt(Date.now()) * 1_000_000n,
     };
+    /** Code from before a correction of the name is handed in under the corrected name. */
+    function withCorrectedOwner(id: string): Draft[] {
+        const shown = drafts.current(id, student);
+        const isInherited = shown?.owner && !isSameStudent(shown.owner, student);
+        return isInherited ? [...drafts.all(id), { ...shown, owner: student }] : drafts.all(id);
+    }
     const entries = languageNames.flatMap((language) =>
-        drafts.all(programId(assignment, language)).map(({ owner, source, time }) => {
+        withCorrectedOwner(programId(assignment, language)).map(({ owner, source, time }) => {
             const code = { program: source, language, languageVersion: languages[language].version };
             return create(NotebookEntrySchema, { ...common, ...code, owner, editedMs: time });
         }),
@@ -31,7 +38,8 @@ function draftEntries(drafts: Drafts, assignment: Named, student: string): Noteb
     const chosen = drafts.language(assignment, student);
     const inEditor = drafts.current(programId(assignment, chosen), student);
     function rank({ owner, language }: NotebookEntry): number {
-        if (owner === inEditor?.owner && language === chosen) return Infinity;
+        const isInEditor = inEditor && (inEditor.owner ? isSameStudent(owner, student) : !owner);
+        if (isInEditor && language === chosen) return Infinity;
         return (isSameStudent(owner, student) ? 2 : 0) + Number(language === drafts.language(assignment, owner));
     }
     return entries.filter(({ program }) => program).sort((a, b) => rank(a) - rank(b));
@@ -46,8 +54,10 @@ export async function writeWork(session: Workspace, drafts: Drafts, allNames: bo
     return answer.case === 'notebook' ? answer.value.file : '';
 }
 
-/** Puts one student's newest imported code into the editor. A draft stays unless it is known to be older. */
-function restoreProgram(drafts: Drafts, assignment: Named, owner: string, entries: NotebookEntry[]): void {
+/** Puts one student's newest imported code into the editor. A draft stays unless it is known to be older. Returns
+ * whether such a draft differs from the imported code. */
+function restoreProgram(drafts: Drafts, assignment: Named, owner: string, entries: NotebookEntry[]): boolean {
+    let keptDraft = false;
     const local = languageNames.flatMap((language) => drafts.own(programId(assignment, language), owner) ?? []);
     const newestFirst = entries
         .reverse()
@@ -61,34 +71,37 @@ function restoreProgram(drafts: Drafts, assignment: Named, owner: string, entrie
         const isOlder = ({ time }: { time: number }): boolean => time > 0 && time < entry.editedMs;
         // Old backups have only tested programs, which are better than an empty editor.
         const existing = isDraft(entry) ? drafts.own(id, owner) : drafts.current(id, owner);
-        if (existing && !isOlder(existing)) continue;
+        if (existing && !isOlder(existing)) {
+            keptDraft ||= existing.source !== entry.program;
+            continue;
+        }
         if (existing) drafts.archive(id, owner, existing.source, 'Before an import');
         drafts.save(id, { owner, source: entry.program, time: entry.editedMs }, undefined);
         if (entry === newestFirst[0] && local.every(isOlder)) drafts.chooseLanguage(assignment, owner, language);
     }
+    return keptDraft;
 }
 
 export async function importWork(
     session: Workspace,
     drafts: Drafts,
     text: string,
-): Promise<MergedNotebook | undefined> {
+): Promise<(MergedNotebook & { keptDraft: boolean }) | undefined> {
+    drafts.claim(session.assignments, session.student); // The file may replace the name.
     const merged = await session.notebookFile?.(text);
     const answer = await session.ask({ case: 'notebook', value: create(NotebookAskSchema, { allNames: true }) });
     const programs = answer.case === 'notebook' ? answer.value.attempts.filter(({ program }) => program) : [];
+    let keptDraft = false;
     for (const assignment of session.assignments) {
         const series = session.assignments.filter((other) => programId(other) === programId(assignment));
         const entries = programs.filter(({ lab }) => series.some(({ name }) => name === lab));
         // The nameless drafts come first, because a student's tested program must not hide a newer one of them.
-        for (const student of new Set(['', ...entries.map(({ owner }) => owner)]))
-            restoreProgram(
-                drafts,
-                assignment,
-                student,
-                entries.filter(({ owner }) => isSameStudent(owner, student)),
-            );
+        for (const student of new Set(['', ...entries.map(({ owner }) => owner)])) {
+            const own = entries.filter(({ owner }) => isSameStudent(owner, student));
+            keptDraft = restoreProgram(drafts, assignment, student, own) || keptDraft;
+        }
     }
-    return merged;
+    return merged && { ...merged, keptDraft };
 }
 
 /** Returns whether the file was saved. `advice` says what to do with it. */
@@ -111,6 +124,6 @@ export async function downloadWork(
 
 export function downloadBackup(session: Session): Promise<boolean> {
     const name = 'orrery.notebook';
-    const how = session.notebookFile ? 'import it on the Notebook page.' : `run: orrery notebook --add ${name}`;
+    const how = session.notebookFile ? 'import it on the Notebook page.' : `run: ${typed.name} notebook --add ${name}`;
     return downloadWork(session, name, true, `To restore your work, ${how}`);
 }

@@ -142,18 +142,17 @@ function labelStep({ labels, frame, sequence }: Sheet, step: Step, numeral: Labe
     const reach = estimateLabelSize(caption).width / 2 + 15;
     const { x, y } = numeral;
     const onLane = !frame.upright && sequence.lanes.some((lane) => Math.abs(frame.across(lane.node) - y) < 4);
-    labels.add(
-        caption,
-        onLane
-            ? [
-                  { x, y: y - 22 },
-                  { x, y: y + 22 },
-              ]
-            : [
-                  { x: x + reach, y },
-                  { x: x - reach, y },
-              ],
-    );
+    const beside = [x + reach, x - reach].map((side) => ({ x: side, y }));
+    const aboveOrBelow = [y - 22, y + 22].map((side) => ({ x, y: side }));
+    const lanes = sequence.lanes.map(({ node }) => node);
+    const distance = (nodes: readonly number[], point: Point): number =>
+        Math.min(...nodes.map((node) => Math.abs(frame.across(node) - point.y)));
+    const own = lanes.filter((node) => step.nodes.includes(node));
+    const others = lanes.filter((node) => !own.includes(node));
+    // A label that is as close to another node's lane would seem to describe that node.
+    const isClear = (point: Point): boolean =>
+        frame.upright || own.length === 0 || distance(own, point) < distance(others, point);
+    labels.add(caption, (onLane ? [...aboveOrBelow, ...beside] : beside).filter(isClear));
 }
 
 export function layoutSequenceDiagram(

@@ -5,6 +5,7 @@
     import type { StageProps } from '../stage';
     import type { Cap } from './cap';
     import { forkCommands, latestMissedWrite, valueReadInFork, type Change } from './stale-read-experiment';
+    import { typed } from '../../model/typed.svelte';
 
     let {
         state: s,
@@ -48,7 +49,7 @@
 {#if found}
     <section aria-label="Could it have known?">
         <h2>Could {name} have known that “{found.read.value}” was stale?</h2>
-        {#if !future}<p class="note">This experiment needs a simulated run: <code>orrery run cap --sim</code></p>
+        {#if !future}<p class="note">This experiment needs a simulated run: <code>{typed.name} run cap --sim</code></p>
         {:else}
             <p>
                 Replay the same seconds with one change:

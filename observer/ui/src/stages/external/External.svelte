@@ -7,6 +7,7 @@
     import type { StageProps } from '../stage';
     import Card from './Card.svelte';
     import { programList, type Test } from './external';
+    import { typed } from '../../model/typed.svelte';
 
     let { state: s, at, target, nameOf, onjump, onpick, act }: StageProps<Test> = $props();
     // The label of each test phase, indexed by the workload.Phase enum.
@@ -44,7 +45,7 @@
                 <button
                     class="b"
                     type="button"
-                    title="orrery do clients finish"
+                    title={typed.line('do clients finish')}
                     onclick={() => act('do clients finish')}>Finish and check</button
                 >
             {/if}

@@ -6,6 +6,7 @@
     import EventLink from '../../shell/EventLink.svelte';
     import type { Trial, Quorum } from './quorum';
     import { versionLabel } from './scene';
+    import { typed } from '../../model/typed.svelte';
 
     let {
         dot,
@@ -55,7 +56,7 @@
             /> overtook the write <EventLink id={dot.overtaken} {onjump} />.
         </p>{/if}
     {#if dot.stale && !future}<p class="qnote">
-            Only a simulated run can repeat the read: <code>orrery run quorum --sim</code>
+            Only a simulated run can repeat the read: <code>{typed.name} run quorum --sim</code>
         </p>
     {:else if dot.stale}
         <p>
