@@ -1,6 +1,17 @@
 #include "cli/common/cli.h"
 
+#include "base/exhausted.h"
+
 #include <malloc.h>
+#include <stdio.h>
+#include <unistd.h>
+
+static void exit_out_of_memory(void)
+{
+    (void)fputs("orrery: out of memory; use fewer nodes or a shorter run, or allow more memory\n",
+                stderr);
+    _exit(EXIT_BAD_USAGE);
+}
 
 int main(int argc, char **argv)
 {
@@ -8,5 +19,6 @@ int main(int argc, char **argv)
      * stops doing that once it has freed such a block, and calloc() then touches every page. */
     mallopt(M_MMAP_THRESHOLD, 16 << 20);
     mallopt(M_TRIM_THRESHOLD, 32 << 20);
+    memory_on_exhaustion(exit_out_of_memory);
     return cli_main(argc, argv);
 }
