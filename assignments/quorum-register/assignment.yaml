@@ -99,3 +99,13 @@ scenarios:
     latency_distribution: exponential
     faults: [aimed-partition, aimed-power]
     fault_interval: 8s
+  - name: many-clients
+    since: 1.6.0
+    summary: Each node serves three clients at once.
+    seeds: 4
+    nodes: 3
+    concurrency: 3n
+    duration: 2s
+    rate: 150
+    latency: 10ms
+    latency_distribution: exponential

@@ -98,3 +98,12 @@ scenarios:
     faults: [aimed-partition, clock-origins]
     fault_interval: 40s
     settings: [liveness_ms=20000, requests_until_ms=6000]
+  - name: quiet
+    since: 1.6.0
+    summary: Few transactions overlap, so most transfers and reads must succeed.
+    seeds: 3
+    nodes: 4
+    duration: 12s
+    recovery: 4s
+    rate: 5
+    latency: 5ms

@@ -9,20 +9,10 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-enum { FAILURES_ALLOWED = 2 };
-/* Transactions that start closer together than this may compete for a lock. */
-static const uint64_t contention_ns = 50 * NS_PER_MS;
-
 /* What one node reported about one transaction. A duplicated request may be refused once and
  * accepted once, so an abort counts only if the node never commits. */
 struct participant {
     const struct reported *prepared, *committed, *aborted;
-};
-
-/* A period in which a participant had voted yes but did not know the outcome. */
-struct doubt {
-    uint32_t node;
-    uint64_t begin_ns, end_ns;
 };
 
 /* A transfer that a node committed and later aborted. The abort may be a harmless response to a
@@ -42,6 +32,9 @@ struct bank {
     struct reversal *reversals;
     struct doubt *doubts;
     size_t n_doubts;
+    /* A vote that was sent to another node and then lost in a crash. It may explain a wrong
+     * balance. */
+    const struct reported *forgotten;
     bool settled; /* True if the run left enough time at its end for every transaction to finish. */
 };
 
@@ -52,12 +45,6 @@ static int compare_by_transaction(const void *left, const void *right)
         return compare_numbers(a->txn, b->txn);
     return a->node != b->node ? compare_numbers(a->node, b->node)
                               : compare_numbers((int64_t)a->event, (int64_t)b->event);
-}
-
-static int compare_by_start_time(const void *left, const void *right)
-{
-    const struct doubt *a = left, *b = right;
-    return compare_numbers((int64_t)a->begin_ns, (int64_t)b->begin_ns);
 }
 
 static uint32_t parse_account(const struct run *r, const struct json *name)
@@ -115,15 +102,30 @@ static void explain_in_doubt(const struct run *r, struct property *p, const stru
     property_cite_event(p, vote->event);
 }
 
+static bool took_effect(const struct transaction *t)
+{
+    for (size_t i = 0; i < t->events.n; i++)
+        if (t->events.all[i].kind == TXN_COMMITTED)
+            return t->call->f == F_TRANSFER;
+    return t->call->f == F_TRANSFER && call_ok(t->call);
+}
+
+/* `last` is the node's outcome, or its last repetition of the vote if it reported no outcome. */
 static void check_in_doubt_duration(struct bank *b, const struct transaction *t,
-                                    const struct reported *vote, uint64_t end_ns)
+                                    const struct reported *vote, const struct reported *last)
 {
     struct run *r = b->run;
     const struct reports *s = r->reports;
-    /* A crash ends a read-only transaction, because its locks need not survive a restart. */
-    const struct crash *crash = run_find_crash(r, vote->node, vote->event, UINT64_MAX);
-    if (t->call->f == F_READ && crash && end_ns == NS_NEVER)
+    uint64_t end_ns = last->kind == TXN_PREPARED ? NS_NEVER : last->ns;
+    /* A node may forget a vote that changed no balance. A read's lock need not be durable, and
+     * neither need the vote of a node that makes the decision itself (presumed abort). */
+    const uint64_t since = t->call->f == F_READ ? vote->event : last->event;
+    const struct crash *crash = run_find_crash(r, vote->node, since, UINT64_MAX);
+    if (end_ns == NS_NEVER && crash && !took_effect(t)) {
         end_ns = crash->ns;
+        if (t->call->f == F_TRANSFER && vote->node != t->call->node)
+            b->forgotten = vote;
+    }
     b->doubts[b->n_doubts++] = (struct doubt){vote->node, vote->ns, end_ns};
     for (size_t i = 0; end_ns > vote->ns + s->liveness_ns && i < s->n_periods; i++) {
         const struct period *period = &s->periods[i];
@@ -170,7 +172,7 @@ static void collect_participant_events(struct bank *b, struct transaction *t,
         }
         bool last = i + 1 == events.n || x[1].node != x->node;
         if (vote && (last || x->kind != TXN_PREPARED)) {
-            check_in_doubt_duration(b, t, vote, x->kind == TXN_PREPARED ? NS_NEVER : x->ns);
+            check_in_doubt_duration(b, t, vote, x);
             vote = NULL;
         }
     }
@@ -330,6 +332,11 @@ static void report_final_balance(struct bank *b, const struct call *c, uint32_t 
     if (crash)
         property_explain(p, "%s went down at %s, so also check what it recovers from its disk.",
                          name.text, phrase_time(crash->ns).text);
+    if (crash && b->forgotten)
+        property_explain(p,
+                         "%s forgot its vote for transaction %" PRId64 " in a crash. A participant "
+                         "must make a yes vote durable before it sends the vote.",
+                         phrase_node(r, b->forgotten->node).text, b->forgotten->txn);
     property_cite_event(p, crash ? crash->event : 0);
 }
 
@@ -412,68 +419,6 @@ static void check_read(struct bank *b, const struct call *c)
         report_total(b, c, balances, (int64_t)total);
 }
 
-/* --- liveness --- */
-
-/* Returns true if no fault or competing transaction could have made transfer `i` fail. */
-static bool is_unobstructed(const struct bank *b, uint32_t i, const struct period *period,
-                            const uint64_t *locked_until)
-{
-    const struct run *r = b->run;
-    const struct transaction *t = &b->transactions[i];
-    const struct call *c = t->call;
-    uint32_t group = period->group[c->node];
-    return c->f == F_TRANSFER && c->complete_event && c->complete_ns <= period->end_ns &&
-           c->invoke_ns >= period->begin_ns + r->reports->liveness_ns && group &&
-           period->group[t->from] == group && period->group[t->to] == group &&
-           locked_until[t->from] < c->invoke_ns - contention_ns &&
-           locked_until[t->to] < c->invoke_ns - contention_ns &&
-           (i == 0 || c[-1].invoke_ns + contention_ns < c->invoke_ns) &&
-           (i + 1 == r->n_calls || c->invoke_ns + contention_ns < c[1].invoke_ns);
-}
-
-static void report_unavailable(struct run *r, const struct transaction *t,
-                               const struct period *period)
-{
-    struct property *p =
-        property_fail(r, PROPERTY_LIVENESS, "transfers between connected nodes keep failing");
-    explain_transaction(r, p, t);
-    property_explain(
-        p,
-        "Since %s, %s had been running and could reach each other, and neither account "
-        "had a prepared transaction. A transfer must not depend on nodes that are not "
-        "involved in it.",
-        phrase_time(period->begin_ns).text, phrase_group(r, period, period->group[t->from]).text);
-    property_set_tracer(p, diagnose_request, t->call);
-}
-
-static void check_liveness(struct bank *b)
-{
-    struct run *r = b->run;
-    const struct reports *s = r->reports;
-    if (s->n_periods == 0 || !reports_complete(r, PROPERTY_LIVENESS))
-        return;
-    uint64_t *locked_until = must_alloc(r->roster.nodes + 1, sizeof *locked_until), checked = 0;
-    size_t period = 0, next = 0, failures = 0;
-    if (b->n_doubts > 0)
-        qsort(b->doubts, b->n_doubts, sizeof *b->doubts, compare_by_start_time);
-    for (uint32_t i = 0; i < r->n_calls; i++) {
-        const struct call *c = &r->calls[i];
-        while (period + 1 < s->n_periods && s->periods[period].end_ns < c->invoke_ns)
-            period++;
-        for (; next < b->n_doubts && b->doubts[next].begin_ns < c->invoke_ns; next++)
-            if (b->doubts[next].end_ns > locked_until[b->doubts[next].node])
-                locked_until[b->doubts[next].node] = b->doubts[next].end_ns;
-        if (!is_unobstructed(b, i, &s->periods[period], locked_until))
-            continue;
-        checked++;
-        failures = call_ok(c) ? 0 : failures + 1;
-        if (failures > FAILURES_ALLOWED)
-            report_unavailable(r, &b->transactions[i], &s->periods[period]);
-    }
-    property_pass(r, PROPERTY_LIVENESS, checked, "connected nodes could transfer money");
-    free(locked_until);
-}
-
 static void report_unknown_transaction(struct run *r, const struct reported *x)
 {
     struct property *p = property_fail(r, PROPERTY_EVENTS,
@@ -530,7 +475,7 @@ void bank_check(struct run *r)
             reads++;
         }
     }
-    check_liveness(&b);
+    bank_check_liveness(r, b.transactions, b.doubts, b.n_doubts);
     if (r->causal_checks && !r->check->holes && !run_has_failed(r))
         bank_check_order(r, b.transactions);
     if (!b.settled)

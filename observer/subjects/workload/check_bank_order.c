@@ -11,8 +11,8 @@
 /* A read is not checked if more transfers overlap it, because each one doubles the search. */
 enum { OVERLAPPING_MAX = 14 };
 
-static const struct reported *find_first(const struct transaction *t, enum report_kind kind,
-                                         uint32_t node)
+const struct reported *transaction_find_event(const struct transaction *t, enum report_kind kind,
+                                              uint32_t node)
 {
     for (size_t i = 0; i < t->events.n; i++)
         if (t->events.all[i].kind == kind && t->events.all[i].node == node)
@@ -39,7 +39,7 @@ static void report_missing_event(struct run *r, const struct transaction *t, uin
 static void check_vote(struct run *r, const struct transaction *t, uint32_t voter,
                        const struct involvement *n, const struct reported *commit)
 {
-    const struct reported *vote = find_first(t, TXN_PREPARED, voter);
+    const struct reported *vote = transaction_find_event(t, TXN_PREPARED, voter);
     /* A coordinator's decision can serve as its own vote, and a crash can swallow the report. */
     const bool implied =
         voter == t->call->node || position_boot(n->heard) < position_boot(n->answered);
@@ -90,7 +90,7 @@ static void check_commits(struct run *r, const struct transaction *all)
             check_both_votes(r, t, NULL);
         for (size_t i = 0; i < t->events.n; i++) {
             const struct reported *x = &t->events.all[i];
-            if (x->kind == TXN_COMMITTED && x == find_first(t, TXN_COMMITTED, x->node))
+            if (x->kind == TXN_COMMITTED && x == transaction_find_event(t, TXN_COMMITTED, x->node))
                 check_both_votes(r, t, x);
         }
     }
@@ -111,8 +111,8 @@ static bool finished_before(const struct transaction *t, uint64_t event)
 {
     if (call_ok(t->call))
         return t->call->complete_event < event;
-    const struct reported *from = find_first(t, TXN_COMMITTED, t->from),
-                          *to = find_first(t, TXN_COMMITTED, t->to);
+    const struct reported *from = transaction_find_event(t, TXN_COMMITTED, t->from),
+                          *to = transaction_find_event(t, TXN_COMMITTED, t->to);
     return from && to && from->event < event && to->event < event;
 }
 

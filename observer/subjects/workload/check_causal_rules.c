@@ -62,6 +62,14 @@ static bool may_be_in_files(const struct run *r, const struct involvement *nodes
     return r->kept_files;
 }
 
+static bool was_appended(const struct run *r, const struct involvement *nodes)
+{
+    for (uint32_t node = 1; node <= r->roster.nodes; node++)
+        if (nodes[node].appended != NEVER)
+            return true;
+    return false;
+}
+
 static void check_durable(struct run *r, const struct call *c, const struct involvement *nodes)
 {
     if (count_confirmations(r, nodes, 0).durable > 0)
@@ -69,15 +77,17 @@ static void check_durable(struct run *r, const struct call *c, const struct invo
     struct property *p = report_not_durable(r, c);
     if (r->workload == WORKLOAD__WORKLOAD__KAFKA)
         property_explain(
-            p, "Neither a shared store nor a disk had confirmed anything about the record, "
-               "so a crash could have lost it. A node must wait for the store's reply before it "
-               "acknowledges a record.");
+            p,
+            "Neither a shared store nor a disk had confirmed anything since the request, "
+            "so a crash could have lost the %s. A node must wait for the store's reply before it "
+            "acknowledges a record or a commit.",
+            c->f == F_SEND ? "record" : "commit");
     else
         property_explain(p, "It had not learned of any sync that completed after the request "
                             "arrived, so a power failure "
                             "could have undone the change. A node must wait for the disk's reply "
                             "before it acknowledges a write, however long that takes.");
-    if (r->workload == WORKLOAD__WORKLOAD__REGISTER)
+    if (r->workload == WORKLOAD__WORKLOAD__REGISTER && r->appends > 0 && !was_appended(r, nodes))
         property_explain(p, "The replicas may also have ignored the write because its version was "
                             "too low. A write must first ask a majority for their versions.");
 }
@@ -148,15 +158,16 @@ static bool check_reply(struct run *r, const struct call *c)
 {
     const bool is_register = r->workload == WORKLOAD__WORKLOAD__REGISTER;
     const bool needs_groups = r->groups > 1 && c->f != F_READ;
+    const bool changes_log = c->f == F_SEND || c->raises_offset;
     const bool needs_sync =
-        c->f == F_SEND || (c->f == F_WRITE && r->workload == WORKLOAD__WORKLOAD__DURABLE_KV) ||
+        changes_log || (c->f == F_WRITE && r->workload == WORKLOAD__WORKLOAD__DURABLE_KV) ||
         (r->n_crashes > 0 && (c->f == F_TRANSFER || (c->f == F_WRITE && is_register)));
     if (!call_ok(c) || !(is_register || needs_groups || needs_sync))
         return false;
     const struct involvement *nodes = causality_of_reply(r, c, c);
     if (took_part(&nodes[roster_services(&r->roster)]))
         return true; /* A shared service never fails, so it replaces both disks and quorums. */
-    if (c->f == F_SEND && may_be_in_files(r, nodes))
+    if (changes_log && may_be_in_files(r, nodes))
         return false;
     if (is_register)
         check_overlap(r, c, nodes);

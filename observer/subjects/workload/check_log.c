@@ -446,9 +446,11 @@ static void check_offset_not_stale(struct logs *l, const struct call *c, uint32_
     if (!forgotten)
         return;
     /* Warn instead of failing if there was a recent fault or if the program uses seq-kv or lww-kv.
-     * A stale offset is legitimate in those cases. */
+     * A stale offset is legitimate in those cases. The causal checks allow the nodes only the
+     * recovery period to catch up. */
+    const bool due = r->causal_checks && c->final && final_reads_are_fair(r, PROPERTY_DELIVERY);
     struct property *p =
-        (r->used_weak_store || c->disturbed ? property_warn : property_fail_if_strict)(
+        (r->used_weak_store || (c->disturbed && !due) ? property_warn : property_fail_if_strict)(
             r, PROPERTY_OFFSETS, "%s did not list an offset that had been committed",
             phrase_node(r, c->node).text);
     property_explain(p,
@@ -462,6 +464,33 @@ static void check_offset_not_stale(struct logs *l, const struct call *c, uint32_
     property_set_tracer(p, diagnose_request, c);
 }
 
+/* Records the commits from the operation `next` on that began before an event. Returns the
+ * operation with which to continue. */
+static uint32_t record_commits(struct logs *l, uint32_t next, uint64_t before)
+{
+    struct run *r = l->r;
+    for (; next < r->n_calls && r->calls[next].invoke_event < before; next++) {
+        arena_clear(&r->arena);
+        if (r->calls[next].f == F_COMMIT)
+            record_commit(l, &r->calls[next]);
+    }
+    return next;
+}
+
+/* Marks the commits that cannot rely on another commit's write, so that the causal checks can
+ * require them to be durable. */
+static void mark_raising_commits(struct logs *l, uint32_t key)
+{
+    uint64_t next_invoke = NEVER;
+    for (uint32_t at = l->last_commit[key]; at; at = l->commits[at - 1].previous) {
+        const struct commit *one = &l->commits[at - 1];
+        if (one->call->complete_event < next_invoke &&
+            (!one->previous || one->offset > l->commits[one->previous - 1].highest))
+            l->r->calls[one->call - l->r->calls].raises_offset = true;
+        next_invoke = one->call->invoke_event;
+    }
+}
+
 static void check_offsets(struct logs *l)
 {
     struct run *r = l->r;
@@ -473,11 +502,7 @@ static void check_offsets(struct logs *l)
         if (c->f != F_ASSIGN)
             continue;
         n++;
-        for (; next < r->n_calls && r->calls[next].invoke_event < c->complete_event; next++) {
-            arena_clear(&r->arena);
-            if (r->calls[next].f == F_COMMIT)
-                record_commit(l, &r->calls[next]);
-        }
+        next = record_commits(l, next, c->complete_event);
         arena_clear(&r->arena);
         const struct json *offsets = first_member(run_parse(r, c->reply), "offsets");
         for (const struct json *k = first_element(json_get(run_parse(r, c->request), "keys")); k;
@@ -492,6 +517,9 @@ static void check_offsets(struct logs *l)
     }
     property_pass(r, PROPERTY_OFFSETS, l->n_commits ? n : 0,
                   "the listed offsets agree with the commits");
+    (void)record_commits(l, next, NEVER);
+    for (uint32_t key = 1; key < l->h.keys.n; key++)
+        mark_raising_commits(l, key);
     free(done);
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/error_codes.h"
 #include "base/must.h"
+#include "base/wire.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -35,6 +36,7 @@ struct inquiry {
     struct run *r;
     struct property *p;
     struct traffic traffic;
+    uint64_t first_event;
     /* The operations being explained, in the order in which they were invoked. */
     struct coordination all[OPERATIONS_MAX];
     uint32_t n;
@@ -122,6 +124,15 @@ static void add_operation(struct inquiry *q, const struct call *c)
     q->all[at] = (struct coordination){.call = c};
 }
 
+/* The rounds of operations that overlap on one node cannot be told apart. */
+static bool has_distinct_rounds(const struct inquiry *q)
+{
+    for (uint32_t i = 0; i < q->n; i++)
+        if (register_shares_node(q->r, q->all[i].call))
+            return false;
+    return true;
+}
+
 static void describe_operation_rounds(const struct inquiry *q, const struct coordination *o)
 {
     const struct call *c = o->call;
@@ -129,7 +140,7 @@ static void describe_operation_rounds(const struct inquiry *q, const struct coor
                      phrase_time(c->invoke_ns).text, phrase_time(c->complete_ns).text,
                      c->f == F_WRITE ? "write" : "read returned", o->value.text,
                      call_ok(c) ? "" : " (not acknowledged)");
-    for (uint32_t i = 0; i < o->n_rounds && q->saw_reply; i++)
+    for (uint32_t i = 0; i < o->n_rounds && q->saw_reply && has_distinct_rounds(q); i++)
         property_explain(q->p, "%32s'%s' round, which ended with answers from %s", "",
                          phrase_message_type(&q->traffic, o->rounds[i].request).text,
                          phrase_nodes(q->r, o->rounds[i].quorum).text);
@@ -188,19 +199,78 @@ static bool explain_small_quorum(const struct inquiry *q, const struct coordinat
 
 /* The following functions explain why a later operation missed the value of an earlier one. */
 
+/* Returns an append that the node's disk was still syncing when the operation completed. Returns 0
+ * if there was none, or if the operation's value was already durable there. */
+static uint64_t find_unsynced_append(const struct inquiry *q, const struct coordination *o,
+                                     uint32_t node)
+{
+    enum { LSN = 2 };
+    uint64_t pending = 0, pending_lsn = 0, value_lsn = NEVER;
+    bool has_value = false;
+    struct entry e;
+    for (uint64_t i = q->first_event;
+         i < o->call->complete_event && timeline_get(q->traffic.timeline, i, &e); i++) {
+        if (e.node != node)
+            continue;
+        const struct json *body = entry_read_disk_append(q->r, &e);
+        has_value |= body && body_mentions(body, bytes_str(o->value.text));
+        if (e.head.body == ORRERY__EVENT__BODY_APPEND) {
+            pending = i;
+            pending_lsn = wire_number(e.head.payload, LSN);
+            value_lsn = has_value && value_lsn == NEVER ? pending_lsn : value_lsn;
+        } else if (e.head.body == ORRERY__EVENT__BODY_DURABLE) {
+            const uint64_t synced = wire_number(e.head.payload, LSN);
+            if (synced >= value_lsn)
+                return 0;
+            pending = synced >= pending_lsn ? 0 : pending;
+        }
+    }
+    return pending;
+}
+
+static bool explain_unsynced(const struct inquiry *q, const struct coordination *early,
+                             const struct coordination *late)
+{
+    (void)late;
+    if (early->n_rounds == 0 || !q->saw_reply)
+        return false;
+    const struct round *last = &early->rounds[early->n_rounds - 1];
+    uint32_t remaining = last->size, example = 0;
+    uint64_t event = 0;
+    for (uint32_t node = 1; node <= q->r->roster.nodes; node++) {
+        const uint64_t append = last->quorum[node] ? find_unsynced_append(q, early, node) : 0;
+        if (append) {
+            remaining--;
+            example = node;
+            event = append;
+        }
+    }
+    if (!event || remaining > q->r->roster.nodes / 2)
+        return false;
+    property_explain(q->p,
+                     "%s was in the quorum of the %s that ended at %s, but its disk was still "
+                     "syncing and had not stored %s. A replica may count toward a quorum only once "
+                     "that value or a newer one is durable, even if another message began the "
+                     "append.",
+                     phrase_node(q->r, example).text, workload_functions[early->call->f],
+                     phrase_time(early->call->complete_ns).text, early->value.text);
+    property_cite_event(q->p, event);
+    return true;
+}
+
 static bool explain_no_write_back(const struct inquiry *q, const struct coordination *early,
                                   const struct coordination *late)
 {
-    (void)late;
     if (early->call->f != F_READ || early->sent_value)
         return false;
     property_explain(
         q->p,
         "%s returned %s before the write of that value had completed, and it did not "
-        "pass the value on. Unless a majority already has the value, a read must write it "
+        "pass the value on. Unless a majority already has the value on disk, a read must write it "
         "back before it returns.",
         early->node.text, early->value.text);
     property_cite_event(q->p, early->call->complete_event);
+    (void)explain_unsynced(q, early, late);
     return true;
 }
 
@@ -254,7 +324,7 @@ static void explain_cause(const struct inquiry *q)
 {
     static bool (*const causes[])(const struct inquiry *, const struct coordination *,
                                   const struct coordination *) = {
-        explain_forgotten, explain_no_write_back, explain_no_query};
+        explain_forgotten, explain_no_write_back, explain_no_query, explain_unsynced};
     for (uint32_t i = q->n; i-- > 0;)
         if (explain_local_reply(q, &q->all[i]) || explain_small_quorum(q, &q->all[i]))
             return;
@@ -273,6 +343,17 @@ static void explain_cause(const struct inquiry *q)
                   "compared, because a replica must keep the higher one.");
 }
 
+static void explain_concurrent_writes(const struct inquiry *q)
+{
+    const struct call *a = q->r->conflict[0].write, *b = q->r->conflict[1].write;
+    if (a && b && a->node == b->node && a->invoke_event < b->complete_event &&
+        b->invoke_event < a->complete_event)
+        property_explain(q->p,
+                         "%s coordinated both writes at the same time. Check that such writes get "
+                         "different versions.",
+                         phrase_node(q->r, a->node).text);
+}
+
 void diagnose_register_conflict(struct run *r, struct property *p, struct timeline *timeline)
 {
     struct inquiry q = {.r = r, .p = p};
@@ -289,13 +370,16 @@ void diagnose_register_conflict(struct run *r, struct property *p, struct timeli
          c++)
         if (c->complete_event < last && call_ok(c) && (c->f == F_READ || c->f == F_WRITE))
             add_operation(&q, c);
-    bool complete = traffic_read(&q.traffic, r, timeline, q.all[0].call->invoke_event, last);
+    q.first_event = q.all[0].call->invoke_event;
+    bool complete = traffic_read(&q.traffic, r, timeline, q.first_event, last);
     for (uint32_t i = 0; i < q.n && complete; i++)
         find_rounds(&q, &q.all[i]);
     for (uint32_t i = 0; i < q.n && complete; i++)
         describe_operation_rounds(&q, &q.all[i]);
-    if (complete)
+    if (complete && has_distinct_rounds(&q))
         explain_cause(&q);
+    else
+        explain_concurrent_writes(&q);
     for (uint32_t i = 0; i < q.n; i++) {
         property_cite_event(p, q.all[i].call->complete_event);
         for (uint32_t k = 0; k < q.all[i].n_rounds; k++)

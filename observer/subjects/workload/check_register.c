@@ -223,12 +223,23 @@ void register_complete(struct run *r, struct call *c)
                         r->members[c->node].slow_until_ns <= c->invoke_ns;
 }
 
+bool register_shares_node(const struct run *r, const struct call *c)
+{
+    for (const struct call *other = r->calls;
+         other < r->calls + r->n_calls && other->invoke_event < c->complete_event; other++)
+        if (other != c && other->node == c->node &&
+            (!other->complete_event || other->complete_event > c->invoke_event))
+            return true;
+    return false;
+}
+
 static void check_availability(struct run *r)
 {
     uint64_t n = 0;
     for (uint32_t i = 0; i < r->n_calls; i++) {
         const struct call *c = &r->calls[i];
-        if (c->reachable <= r->roster.nodes / 2)
+        /* A node may serve one request at a time, and refuse or abandon another. */
+        if (c->reachable <= r->roster.nodes / 2 || (!call_ok(c) && register_shares_node(r, c)))
             continue;
         n++;
         if (call_ok(c))

@@ -15,6 +15,9 @@ struct register_value {
 /* Formats the value that the operation wrote or read. This clears the run's arena. */
 struct phrase phrase_register_value(struct run *r, const struct call *c);
 
+/* Returns whether another request was open on the same node at the same time. */
+bool register_shares_node(const struct run *r, const struct call *c);
+
 /* Explains why a read returned the stale value r->conflict[0] instead of the newer
  * r->conflict[1]. */
 void diagnose_register_conflict(struct run *r, struct property *p, struct timeline *t);
