@@ -1,5 +1,7 @@
 #include "registry/preset.h"
 
+#include "registry/subject.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,4 +27,17 @@ void preset_expand(const char *text, struct preset_values values, char *into, si
         else
             (void)snprintf(into + at, size - at, "%c", *text++);
     }
+}
+
+bool preset_allows_nodes(const char *protocol, uint64_t nodes, char *why, size_t why_size)
+{
+    const struct subject *subject = subject_find(protocol);
+    const uint32_t most = subject && subject->preset ? subject->preset->nodes_max : 0;
+    if (most == 0 || nodes <= most)
+        return true;
+    (void)snprintf(why, why_size,
+                   "%s supports at most %" PRIu32 " nodes, but this cluster would have %" PRIu64
+                   "; use fewer nodes",
+                   protocol, most, nodes);
+    return false;
 }

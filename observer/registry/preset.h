@@ -30,6 +30,9 @@ struct preset_step {
 /* A sandbox's settings, startup commands and buttons. Each array ends at its first empty entry. */
 struct preset {
     uint32_t nodes; /* The number of nodes, or 0 for the protocol's default. */
+    /* The most nodes that the protocol's tables hold, or 0 if they grow. Commands refuse a larger
+     * cluster, but one that an earlier release has stored still opens. */
+    uint32_t nodes_max;
     uint32_t latency_ms;
     double pace;
     /* The cluster runs at full speed until this time, and at `pace` afterward. */
@@ -55,5 +58,8 @@ struct preset_values {
 
 /* Replaces the placeholders in `text`, except those whose value is 0. */
 void preset_expand(const char *text, struct preset_values values, char *into, size_t size);
+
+/* Returns false and a sentence if a new cluster of the protocol cannot have that many nodes. */
+bool preset_allows_nodes(const char *protocol, uint64_t nodes, char *why, size_t why_size);
 
 #endif

@@ -6,6 +6,7 @@
 #include "base/must.h"
 #include "cluster/aliases.h"
 #include "cluster/command.h"
+#include "registry/preset.h"
 #include "session/by_role.h"
 #include "timeline/pattern/message_kinds.h"
 #include "timeline/pattern/pattern.h"
@@ -382,6 +383,25 @@ static int carry_out(struct session *s, const Orrery__Command *command, uint64_t
     return error;
 }
 
+/* Refuses to add more servers than the protocol of the cluster's first group supports. */
+static bool has_room(const struct session *s, const Orrery__Command *command, char *why,
+                     size_t why_size)
+{
+    if (command->verb_case != ORRERY__COMMAND__VERB_ADD)
+        return true;
+    const struct cluster *c = s->cluster;
+    const char *servers = c->ops->group(c, 0);
+    if (command->add->group && strcmp(command->add->group, servers) != 0)
+        return true;
+    uint64_t nodes = command->add->has_count ? command->add->count : 1;
+    struct cluster_node node;
+    for (uint32_t i = 1; i <= c->ops->nodes(c); i++)
+        nodes += c->ops->node(c, i, &node) && strcmp(node.group, servers) == 0;
+    char protocol[sizeof s->protocol];
+    (void)snprintf(protocol, sizeof protocol, "%.*s", (int)strcspn(s->protocol, "+"), s->protocol);
+    return preset_allows_nodes(protocol, nodes, why, why_size);
+}
+
 /* `note` is appended to the line of an automatic command. It is NULL for a user's command. */
 static int act(struct session *s, const char *line, const Orrery__Command *given, const char *note,
                bool in_attempt, uint64_t *seq, char *why, size_t why_size)
@@ -408,7 +428,7 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     command_print(command, &printed);
     program_expand_all_nodes(s, command);
     cluster_expand(s->cluster, command);
-    if (program_allows_command(s, command, why, why_size) &&
+    if (program_allows_command(s, command, why, why_size) && has_room(s, command, why, why_size) &&
         cluster_check(s->cluster, command, why, why_size) == 0 && complete(s, command, &sentence)) {
         if (command->verb_case == ORRERY__COMMAND__VERB_POWER ||
             command->verb_case == ORRERY__COMMAND__VERB_HOLD) {

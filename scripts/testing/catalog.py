@@ -48,6 +48,7 @@ SLOW = {
     "sim/test_flaws",
     "sim/test_led_labs",
     "sim/test_rerun",
+    "sim/test_sizes",
     "sim/test_truth",
     "sim/test_walk_again",
     "sim/test_why",

@@ -11,6 +11,7 @@
 #include "cli/programs/try_sandbox.h"
 #include "cluster/units.h"
 #include "io/ending.h"
+#include "registry/preset.h"
 #include "registry/subject.h"
 #include "session/limits.h"
 #include "session/sandbox.h"
@@ -33,7 +34,7 @@ static struct {
 } given = {.pace = NAN, .port = PAGE_NO_PORT};
 
 const struct opt sandbox_opts[] = {
-    {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the protocol)"},
+    {"--nodes", OPT_COUNT, &given.nodes, "N", "Number of nodes (default: depends on the protocol)"},
     {"--sim", OPT_FLAG, &given.sim, NULL,
      "Simulate the nodes instead of running them as real processes"},
     {"--slow", OPT_FLAG, &given.slow, NULL,
@@ -331,7 +332,8 @@ static bool sensible(struct opt_words *words, char *why, size_t why_size)
             return false;
         }
     words->words[0] = names_resolve_protocol(words->words[0]);
-    return protocols_have(words->words[0], why, why_size);
+    return protocols_have(words->words[0], why, why_size) &&
+           preset_allows_nodes(words->words[0], given.nodes, why, why_size);
 }
 
 static void command_line(int argc, char **argv, struct buf *line)

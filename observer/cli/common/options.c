@@ -48,6 +48,10 @@ static bool take(const struct parse *p, const struct opt *o, const char *text)
         return true;
     case OPT_WHOLE:
         return whole_parse(text, o->into) || no_good(p, o, text, "whole number");
+    case OPT_COUNT:
+        if (!whole_parse(text, o->into))
+            return no_good(p, o, text, "whole number");
+        return *(uint64_t *)o->into > 0 || no_good(p, o, text, "number greater than 0");
     case OPT_DECIMAL:
         return decimal_parse(text, o->into) || no_good(p, o, text, "number");
     case OPT_TIME:

@@ -10,6 +10,7 @@ enum opt_kind {
     OPT_FLAG = 1, /* bool */
     OPT_TEXT,     /* const char * */
     OPT_WHOLE,    /* uint64_t */
+    OPT_COUNT,    /* uint64_t, at least 1 */
     OPT_DECIMAL,  /* double */
     OPT_NODES,    /* struct node_list */
     OPT_TIME,     /* double, ns */

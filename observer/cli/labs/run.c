@@ -51,7 +51,7 @@ const struct opt run_opts[] = {
      "Port for the web page (default: the first free port, starting at 7400)"},
     {"--sim", OPT_FLAG, &given.sim, NULL,
      "Simulate the nodes instead of running them as real processes"},
-    {"--nodes", OPT_WHOLE, &given.nodes, "N", "Number of nodes (default: depends on the lab)"},
+    {"--nodes", OPT_COUNT, &given.nodes, "N", "Number of nodes (default: depends on the lab)"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
      "Cluster speed: 1 is normal speed, and 0.1 is one-tenth speed"},
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed"},

@@ -6,6 +6,7 @@
 #include "lab/catalog/lint.h"
 #include "lab/file/sandbox_plan.h"
 #include "lab/file/vocabulary.h"
+#include "registry/preset.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,6 +36,15 @@ static uint32_t fewest_nodes(const Orrery__Lab *lab)
     return may_shrink && lab_nodes(lab) > 2 ? 2 : lab_nodes(lab);
 }
 
+static bool protocol_allows(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t why_size)
+{
+    const char *protocol = lab->groups[growing(lab)]->protocol;
+    for (size_t i = 0; i < lab->n_groups; i++)
+        if (strcmp(lab->groups[i]->protocol, protocol) != 0)
+            nodes -= lab_group_size(lab->groups[i]);
+    return preset_allows_nodes(protocol, nodes, why, why_size);
+}
+
 bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t why_size)
 {
     uint32_t least = fewest_nodes(lab);
@@ -49,7 +59,7 @@ bool lab_nodes_allowed(const Orrery__Lab *lab, uint32_t nodes, char *why, size_t
         snprintf(why, why_size, "%s needs at least %u nodes and supports at most %d", lab->name,
                  least, LAB_NODES_MAX);
     else
-        return true;
+        return protocol_allows(lab, nodes, why, why_size);
     return false;
 }
 

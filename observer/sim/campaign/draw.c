@@ -143,7 +143,8 @@ static void name_nodes(char *into, size_t size, uint64_t bits)
 /* Any members, then all: as the calm comes, everybody votes. */
 static void draw_members(struct drawer *d, struct planned *p)
 {
-    uint32_t n = d->t->nodes;
+    enum { BITS_MAX = 62 };
+    uint32_t n = d->t->nodes < BITS_MAX ? d->t->nodes : BITS_MAX;
     char voters[TRIAL_LINE_MAX / 2] = "";
     char learners[TRIAL_LINE_MAX / 3] = "";
     char all[TRIAL_LINE_MAX / 2] = "";

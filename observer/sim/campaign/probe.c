@@ -171,6 +171,12 @@ uint32_t tolerates_minority(const struct trial *t)
     return (t->nodes - 1) / 2;
 }
 
+uint32_t tolerates_minority_of_voters(const struct trial *t)
+{
+    enum { VOTERS_MAX = 16 };
+    return t->nodes < VOTERS_MAX ? tolerates_minority(t) : (VOTERS_MAX - 1) / 2;
+}
+
 /* --- the phase --- */
 
 static bool has_lasting_fault(const struct trial *t, uint32_t node)

@@ -103,11 +103,13 @@ bool probe_exempt(struct probe *p);
 bool probe_fail(struct probe *p, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Tests a key-value store. Every server must acknowledge a write, and all must then return
- * these values and agree on the keys of the workload. The rules must list orrery.Reply. */
+ * these values and agree on the keys of the workload. If each server has a store of its own, it
+ * must return only its own write. The rules must list orrery.Reply. */
 bool probe_store(struct probe *p);
 
 /* Values for `tolerated`. */
 uint32_t tolerates_one(const struct trial *t);
 uint32_t tolerates_minority(const struct trial *t);
+uint32_t tolerates_minority_of_voters(const struct trial *t); /* At most 16 nodes vote in Raft. */
 
 #endif

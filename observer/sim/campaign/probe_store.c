@@ -37,8 +37,14 @@ static bool read_reply(struct probe *p, uint32_t node, const char *request, nsec
            probe_fail(p, "n%u replied to %s with the error \"%s\"", node, request, text);
 }
 
-/* Reads a key through every server, and stores the value on which they agree. */
-static bool servers_agree(struct probe *p, const char *prefix, uint32_t number,
+static bool stores_are_independent(const struct probe *p)
+{
+    return subject_find(p->trial->protocol)->promise == PROMISE_DURABLE;
+}
+
+/* Reads a key through the server `only`, or through every server if that is 0. Stores the value on
+ * which they agree. */
+static bool servers_agree(struct probe *p, uint32_t only, const char *prefix, uint32_t number,
                           char agreed[TEXT_MAX])
 {
     char request[TEXT_MAX], value[TEXT_MAX];
@@ -46,13 +52,16 @@ static bool servers_agree(struct probe *p, const char *prefix, uint32_t number,
     nsec since = world_now(p->world);
     (void)snprintf(request, sizeof request, "GET %s%u", prefix, number);
     FOR_SERVERS (node, p)
-        probe_command(p, "do n%u ask %s", node, request);
+        if (!only || node == only)
+            probe_command(p, "do n%u ask %s", node, request);
     FOR_SERVERS (node, p) {
+        if (only && node != only)
+            continue;
         if (!read_reply(p, node, request, since, first ? value : agreed))
             return false;
         if (!first)
             first = node;
-        else if (strcmp(value, agreed) != 0)
+        else if (strcmp(value, agreed) != 0 && !stores_are_independent(p))
             return probe_fail(p, "%s returned %s on n%u, but %s on n%u", request, agreed, first,
                               value, node);
     }
@@ -88,14 +97,14 @@ bool probe_store(struct probe *p)
     probe_wait(p, PROPAGATION_MS * p->attempt * p->attempt);
     FOR_SERVERS (node, p) {
         uint32_t key = p->nodes[node].written_key;
-        if (!servers_agree(p, "probe", key, value))
+        if (!servers_agree(p, stores_are_independent(p) ? node : 0, "probe", key, value))
             return false;
         if (strcmp(value, "written") != 0)
             return probe_fail(p, "n%u acknowledged SET probe%u, but no server returns the value",
                               node, key);
     }
     for (uint32_t key = 0; key < p->trial->world.keys; key++)
-        if (!servers_agree(p, "k", key, value))
+        if (!servers_agree(p, 0, "k", key, value))
             return false;
     return true;
 }

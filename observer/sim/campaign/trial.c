@@ -7,6 +7,7 @@
 #include "cluster/command.h"
 #include "cluster/groups.h"
 #include "core/registry.h"
+#include "registry/preset.h"
 #include "sim/campaign/adversary.h"
 #include "sim/campaign/nemesis.h"
 #include "sim/campaign/probe.h"
@@ -19,7 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WORDS_IN_LINE_MAX = 24 };
+enum { WORDS_IN_LINE_MAX = TRIAL_LINE_MAX / 2 };
 
 /* Longer or shorter before the calm; what comes after it takes as long as it takes. */
 static void last_about(struct trial *t, nsec wanted)
@@ -64,6 +65,8 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
             at += snprintf(why + at, why_size - (size_t)at, " %s", registry_at(i)->name);
         return false;
     }
+    if (!preset_allows_nodes(wish->protocol, wish->nodes, why, why_size))
+        return false;
     (void)snprintf(t->protocol, sizeof t->protocol, "%s", wish->protocol);
     for (size_t i = 0; i < wish->n_settings; i++) {
         char *setting = setting_original(wish->protocol, wish->settings[i]);
@@ -310,7 +313,9 @@ static void act(struct run *run, const char *line)
     event.wall_ns = world_wall(run->world);
     uint64_t because = sink_outside(run, &event);
     /* Some come too late, for a node that is gone: that is no failure. */
-    (void)world_command(run->world, c, because, why, sizeof why);
+    if (c->verb_case != ORRERY__COMMAND__VERB_ADD ||
+        preset_allows_nodes(run->t->protocol, run->t->nodes + run->t->added, why, sizeof why))
+        (void)world_command(run->world, c, because, why, sizeof why);
     orrery__command__free_unpacked(c, NULL);
 }
 

@@ -71,7 +71,8 @@ struct trial_wish {
 
 uint32_t trial_edition(const struct trial_wish *wish);
 
-/* `t` is fresh, and to be freed. False and a sentence: there is no such protocol. */
+/* `t` is fresh, and to be freed. Returns false and a sentence if there is no such protocol, or if
+ * it cannot have that many nodes. */
 bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, char *why,
                 size_t why_size);
 void trial_free(struct trial *t);

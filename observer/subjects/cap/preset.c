@@ -4,6 +4,7 @@
 /* The sandbox's defaults. The timeout must exceed two round trips, because a request can take that
  * long. */
 const struct preset cap_preset = {
+    .nodes_max = 61, /* The two clients count toward the limit of 63. */
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 100,

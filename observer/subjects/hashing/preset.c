@@ -4,6 +4,7 @@
 /* The sandbox's defaults. The setup stores 24 keys, so that some keys move when a node joins or
  * leaves. */
 const struct preset hashing_preset = {
+    .nodes_max = 64,
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 1500,

@@ -285,7 +285,7 @@ const struct progress_rules kafka_progress = {
               &producer__failed__descriptor, &consumer__read__descriptor,
               &worker__wrote__descriptor, &writer__fenced__descriptor, &writer__named__descriptor,
               &kafka__watermark__descriptor, &consumer__refused__descriptor},
-    .tolerated = tolerates_minority,
+    .tolerated = tolerates_minority_of_voters,
     .has_leader = true,
     .delay_ms = 100,
     .adapt = adapt_trial,

@@ -4,6 +4,7 @@
 /* The sandbox's defaults. At startup, n1 places one order in the example bookstore, so that the
  * logical clocks have some events to count. */
 const struct preset lamport_preset = {
+    .nodes_max = 16,
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 100,

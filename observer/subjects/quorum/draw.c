@@ -50,8 +50,35 @@ static uint32_t spare_replicas(const struct trial *t)
     return needed >= 1 && needed < n ? (uint32_t)(n - needed) : 0;
 }
 
+static bool can_form_quorums(const struct trial *t)
+{
+    double n = trial_number(t, "n", 3), r = trial_number(t, "r", 2), w = trial_number(t, "w", 2);
+    return r <= t->nodes && w <= t->nodes && n - w + 1 <= t->nodes;
+}
+
+/* The user may ask for fewer nodes than the drawn quorums need. Other quorums could contradict the
+ * user's own settings, so a run with any is exempt instead. */
+static void fit_quorums(struct trial *t, struct random *r)
+{
+    (void)r;
+    char setting[32];
+    if (can_form_quorums(t) || t->n_user_settings > 0)
+        return;
+    for (const char *key = "nrw"; *key; key++) {
+        (void)snprintf(setting, sizeof setting, "%c=%u", *key,
+                       *key == 'n' ? t->nodes : t->nodes / 2 + 1);
+        trial_override(t, setting);
+    }
+}
+
+static bool quorums_serve(struct probe *p)
+{
+    return can_form_quorums(p->trial) ? probe_store(p) : probe_exempt(p);
+}
+
 static const struct progress_rules progress = {
-    .test = probe_store,
+    .test = quorums_serve,
+    .adapt = fit_quorums,
     .types = {&orrery__reply__descriptor},
     .tolerated = spare_replicas,
     .delay_ms = 100,

@@ -145,7 +145,7 @@ static void take_start(struct raft_check *r, uint32_t node)
     /* An instance lists its own members if some of the node's members do not run Raft. */
     const uint32_t *members = i->n_members ? i->members : s->start->members;
     size_t n_members = i->n_members ? i->n_members : s->start->n_members;
-    for (size_t k = 0; k < n_members && n->n_voters < MEMBERS_SHOWN_MAX; k++)
+    for (size_t k = 0; k < n_members && n->n_voters < RAFT_VOTERS_MAX; k++)
         if (most == 0 || members[k] <= most)
             n->voters[n->n_voters++] = members[k];
     for (size_t k = 0; k < INVARIANTS; k++)

@@ -6,8 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-enum { VOTERS_NAMED_MAX = 16 };
-
 static void append_node(char line[TRIAL_LINE_MAX], uint32_t node)
 {
     (void)snprintf(line + strlen(line), TRIAL_LINE_MAX - strlen(line), " n%u", node);
@@ -16,7 +14,7 @@ static void append_node(char line[TRIAL_LINE_MAX], uint32_t node)
 /* Asks for a random set of voters, which may include the added nodes. */
 static void plan_new_voters(struct trial *t, struct random *r)
 {
-    if (!t->added || t->nodes + t->added > VOTERS_NAMED_MAX)
+    if (!t->added || t->nodes + t->added > RAFT_VOTERS_MAX)
         return;
     struct planned *f = trial_plan(t, trial_time_before_calm(t, r, t->added_at), t->calm);
     (void)snprintf(f->begin, sizeof f->begin, "do all members");
@@ -67,7 +65,8 @@ static bool is_voter(const Raft__Members *members, uint32_t node)
     return false;
 }
 
-/* Every healthy node must be able to become a voter, and must then serve requests. */
+/* The healthy nodes must be able to become voters, up to the limit, and must then serve requests.
+ */
 static bool healthy_nodes_serve(struct probe *p)
 {
     const Raft__Membership *committed = committed_configuration(p);
@@ -82,8 +81,12 @@ static bool healthy_nodes_serve(struct probe *p)
             return probe_exempt(p);
     }
     char voters[TRIAL_LINE_MAX] = "";
-    uint32_t outsider = 0;
+    uint32_t outsider = 0, n_voters = 0;
     FOR_SERVERS (node, p) {
+        if (n_voters++ >= RAFT_VOTERS_MAX) {
+            p->nodes[node].healthy = false; /* Only members must serve requests. */
+            continue;
+        }
         append_node(voters, node);
         outsider = is_voter(committed->members, node) ? outsider : node;
     }
@@ -97,7 +100,7 @@ static bool healthy_nodes_serve(struct probe *p)
 static const struct progress_rules progress = {
     .test = healthy_nodes_serve,
     .types = {&orrery__reply__descriptor, &raft__membership__descriptor},
-    .tolerated = tolerates_minority,
+    .tolerated = tolerates_minority_of_voters,
     .reconfigures = true,
     .has_leader = true,
     .delay_ms = 60,

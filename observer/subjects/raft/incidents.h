@@ -3,11 +3,11 @@
 #define ORRERY_SUBJECTS_RAFT_INCIDENTS_H
 
 #include "subjects/raft/incidents_outcomes.h"
+#include "subjects/raft/raft.h"
 
 /* The ID of the log that holds Raft entries. A separate log holds the term and vote. */
 enum { RAFT_LOG_ENTRIES = 1 };
 enum { RAFT_REQUESTS_MAX = 24, RAFT_ENTRIES_MAX = 3 };
-enum { RAFT_VOTERS_MAX = 16 }; /* MEMBERS_MAX in node/protocols/raft/state.h. */
 
 struct raft_entry_story {
     node_set holders; /* The nodes whose latest entry at this index has this term. */

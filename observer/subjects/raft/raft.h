@@ -8,6 +8,8 @@
 
 struct figure_options;
 
+enum { RAFT_VOTERS_MAX = 16 }; /* MEMBERS_MAX in node/protocols/raft/state.h. */
+
 extern const struct narrator raft_narrator;
 extern const struct checker raft_checker;
 extern const struct wording raft_wording;
