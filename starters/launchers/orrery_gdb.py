@@ -56,7 +56,8 @@ class NativeProgram:
     LINES_MAX = 5000  # A longer file is a library that has been copied into the project.
     FAILURES = ("orrery_thread_failed", "core::panicking::panic_fmt")
 
-    def __init__(self) -> None:
+    def __init__(self, launcher: str) -> None:
+        gdb.execute(f"file {json.dumps(launcher, ensure_ascii=False)}", to_string=True)
         gdb.execute("handle SIGSYS SIGSEGV SIGBUS SIGILL SIGFPE nostop noprint pass", to_string=True)
         self.launcher_sources = self.list_sources()
         self.loaded: set[str] = set()
@@ -123,6 +124,10 @@ class NativeProgram:
 
     def has_failed(self) -> bool:
         return self.failed
+
+    def on_stop(self, event: Any) -> None:
+        if getattr(event, "breakpoint", None) in self.failures:
+            show_failure(self)
 
 
 Program = Union[LibraryProgram, NativeProgram]
@@ -245,15 +250,15 @@ def stop_in_own_code(step: Any, reached: int, program: Program) -> None:
     elif running:
         gdb.execute("frame")
     if isinstance(program, NativeProgram):
-        failures = program.failures
-        gdb.events.stop.connect(lambda event: getattr(event, "breakpoint", None) in failures and show_failure(program))
+        gdb.events.stop.connect(program.on_stop)
 
 
 def main() -> None:
     steps, output = os.environ["ORRERY_DEBUG_STEPS"], os.environ["ORRERY_DEBUG_OUTPUT"]
     for setting in ("confirm off", "follow-fork-mode child", "print inferior-events off", "environment ORRERY_STEP 1"):
         gdb.execute(f"set {setting}")
-    program: Program = NativeProgram() if os.environ["ORRERY_DEBUG_NATIVE"] else LibraryProgram()
+    launcher = os.environ["ORRERY_DEBUG_NATIVE"]
+    program: Program = NativeProgram(launcher) if launcher else LibraryProgram()
     step = silent_breakpoint("orrery_step")
     step.ignore_count = int(os.environ["ORRERY_DEBUG_STOP"])
     arguments = f"{os.environ['ORRERY_DEBUG_ARGUMENTS']} <{steps} >{output} 2>&1"

@@ -52,7 +52,7 @@ class Case(unittest.TestCase):
         cls.addClassCleanup(os.chdir, HERE)
         os.chdir(scratch.name)
         os.environ.update(NODE_SETTING="given", XDG_STATE_HOME=scratch.name)
-        cls.build("cc", "-g", "-pthread", HERE / "ordinary.c", "-o", "ordinary")
+        cls.build("cc", "-g", "-D_GNU_SOURCE", "-pthread", HERE / "ordinary.c", "-o", "ordinary")
 
     @staticmethod
     def build(*command, source=None):
@@ -83,7 +83,7 @@ class Launcher(Case):
     def test_executables_of_every_kind(self):
         for option in ("-static", "-static-pie", "-no-pie"):
             with self.subTest(option):
-                self.build("cc", option, "-pthread", HERE / "ordinary.c", "-o", "other", "-Wl,--no-warnings")
+                self.build("cc", option, "-D_GNU_SOURCE", "-pthread", HERE / "ordinary.c", "-o", "other")
                 self.simulate("./other threads", 0)
 
     def test_the_seed_chooses_the_order_of_threads(self):

@@ -1,7 +1,7 @@
 /* ordinary MODE: a unique-ids node that knows nothing about the simulator. Before each reply, it
  * exercises the feature that MODE names and asserts what Linux guarantees. Everything that could
  * differ between two runs goes into the ID, where the determinism check sees it. */
-#define _GNU_SOURCE
+#undef NDEBUG
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -30,7 +30,7 @@ static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER, second = PTHREAD_MUTEX
 static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static pthread_barrier_t barrier;
 static atomic_long flag;
-static unsigned long order;
+static long order;
 
 static long now(void)
 {
@@ -57,14 +57,14 @@ static void *contend(void *number)
     own = number;
     pthread_barrier_wait(&barrier);
     pthread_mutex_lock(&first);
-    unsigned long before = order;
+    long before = order;
     sched_yield();
-    order = before * 10 + (unsigned long)own;
+    order = before * 10 + (long)own;
     pthread_mutex_unlock(&first);
     return own;
 }
 
-static unsigned long threads(void)
+static long threads(void)
 {
     pthread_t workers[WORKERS];
     void *result;
@@ -88,7 +88,7 @@ static void *raise_flag(void *unused)
     return unused;
 }
 
-static unsigned long futexes(void)
+static long futexes(void)
 {
     const long start = now(), end = start + 2L * MS;
     flag = 0;
@@ -102,10 +102,10 @@ static unsigned long futexes(void)
         pthread_cond_wait(&changed, &first);
     pthread_mutex_unlock(&first);
     assert(now() == start + 3L * MS);
-    return (unsigned long)pthread_join(thread, NULL);
+    return pthread_join(thread, NULL);
 }
 
-static unsigned long timers(void)
+static long timers(void)
 {
     const long start = now();
     uint64_t expirations;
@@ -115,7 +115,7 @@ static unsigned long timers(void)
     assert(read(timer, &expirations, 8) == 8 && expirations == 1 && now() == start + 2L * MS);
     assert(select(0, NULL, NULL, NULL, &(struct timeval){0, 7000}) == 0);
     assert(read(timer, &expirations, 8) == 8 && expirations == 3 && now() == start + 9L * MS);
-    return (unsigned long)close(timer);
+    return close(timer);
 }
 
 static void *write_event(void *fd)
@@ -124,7 +124,7 @@ static void *write_event(void *fd)
     return (void *)write((int)(long)fd, &(uint64_t){7}, 8);
 }
 
-static unsigned long epoll(void)
+static long epoll(void)
 {
     int set = epoll_create1(0), ends[2] = {eventfd(0, 0)};
     struct epoll_event event = {EPOLLIN | EPOLLET, {.u64 = 42}};
@@ -141,12 +141,13 @@ static unsigned long epoll(void)
         close(ends[round]);
     }
     assert(read(ends[0], &value, 8) == 0);
-    return (unsigned long)(close(ends[0]) + close(set));
+    close(ends[0]);
+    return close(set);
 }
 
-static unsigned long spin(void)
+static long spin(void)
 {
-    unsigned long turns = 0;
+    long turns = 0;
     for (int kind = 0; kind < 3; kind++) {
         flag = 0;
         pthread_t thread = spawn(raise_flag, 0);
@@ -180,7 +181,7 @@ static void *interrupt(void *thread)
     return NULL;
 }
 
-static unsigned long signals(void)
+static long signals(void)
 {
     struct timespec rest;
     signal(SIGSEGV, on_signal);
@@ -190,19 +191,18 @@ static unsigned long signals(void)
     pthread_t thread = spawn(interrupt, (long)pthread_self());
     assert(thrd_sleep(&(struct timespec){0, 5L * MS}, &rest) == -1);
     assert(flag == SIGUSR1 && rest.tv_nsec == 3L * MS);
-    return (unsigned long)pthread_join(thread, NULL);
+    return pthread_join(thread, NULL);
 }
 
-static unsigned long machine(void)
+static long machine(void)
 {
-    unsigned long bytes = 0;
+    long bytes = 0;
     int fd = open("/dev/urandom", O_RDONLY);
     assert(read(fd, &bytes, sizeof bytes) == sizeof bytes && close(fd) == 0);
     assert(getpwuid(0) && sysconf(_SC_NPROCESSORS_ONLN) == 2);
     assert(strcmp(getenv("NODE_SETTING"), "given") == 0);
     void *grown = realloc(malloc(1 << 20), 1 << 24);
-    bytes ^= (unsigned long)grown ^ (unsigned long)&fd ^ (unsigned long)getpid() ^ __rdtsc() ^
-             (unsigned long)time(NULL);
+    bytes ^= (long)grown ^ (long)&fd ^ (long)getpid() ^ (long)__rdtsc() ^ (long)time(NULL);
     free(grown);
     return bytes;
 }
@@ -214,15 +214,15 @@ static void *lock_in_reverse(void *unused)
     return unused;
 }
 
-static unsigned long deadlock(void)
+static long deadlock(void)
 {
     pthread_mutex_lock(&first);
     spawn(lock_in_reverse, 0);
     pass_virtual_time(1);
-    return (unsigned long)pthread_mutex_lock(&second); /* the main thread's deadlock */
+    return pthread_mutex_lock(&second); /* the main thread's deadlock */
 }
 
-static unsigned long wait_for_service(const char *node)
+static long wait_for_service(const char *node)
 {
     printf("{\"src\":\"%s\",\"dest\":\"lin-tso\",\"body\":{\"type\":\"ts\",\"msg_id\":1}}\n", node);
     fflush(stdout);
@@ -230,16 +230,17 @@ static unsigned long wait_for_service(const char *node)
     return 0;
 }
 
-__attribute__((target("rdrnd"))) static unsigned long hardware_random(void)
+__attribute__((target("rdrnd"))) static long hardware_random(void)
 {
     unsigned long long value = 0;
     _rdrand64_step(&value);
-    return value;
+    return (long)value;
 }
 
-static unsigned long misbehave(const char *mode, const char *node)
+static long misbehave(const char *mode, const char *node)
 {
-    const struct sockaddr_in loopback = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}};
+    const struct sockaddr_in loopback = {.sin_family = AF_INET,
+                                         .sin_addr = {htonl(INADDR_LOOPBACK)}};
     if (strcmp(mode, "socket") == 0)
         return bind(socket(AF_INET, SOCK_STREAM, 0), (const void *)&loopback, sizeof loopback);
     if (strcmp(mode, "process") == 0)
@@ -261,11 +262,11 @@ static unsigned long misbehave(const char *mode, const char *node)
     return 0;
 }
 
-static unsigned long exercise(const char *mode, const char *node)
+static long exercise(const char *mode, const char *node)
 {
     static const struct {
         const char *name;
-        unsigned long (*run)(void);
+        long (*run)(void);
     } features[] = {{"threads", threads}, {"futexes", futexes},  {"timers", timers},
                     {"epoll", epoll},     {"spin", spin},        {"signals", signals},
                     {"machine", machine}, {"deadlock", deadlock}};
@@ -295,7 +296,7 @@ int main(int argc, char **argv)
         char body[200] = "\"init_ok\"";
         field(line, "\"dest", node);
         if (strstr(line, "\"generate\""))
-            snprintf(body, sizeof body, "\"generate_ok\",\"id\":\"%s-%lx-%lu-%lu\"", node,
+            snprintf(body, sizeof body, "\"generate_ok\",\"id\":\"%s-%lx-%lu-%ld\"", node,
                      incarnation, count++, exercise(argv[1], node));
         printf("{\"src\":\"%s\",\"dest\":\"%s\",\"body\":{\"type\":%s,\"in_reply_to\":%s}}\n", node,
                field(line, "\"src", client), body, field(line, "\"msg_id", id));

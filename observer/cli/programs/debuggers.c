@@ -121,8 +121,9 @@ static void exec_gdb(char *const *argv, const char *output)
     (void)setenv("ORRERY_DEBUG_ARGUMENTS", (const char *)arguments.base, 1);
     (void)setenv("ORRERY_DEBUG_OUTPUT", output, 1);
     (void)setenv("SHELL", "/bin/sh", 1); /* gdb leaves the quotes and redirections to this shell. */
-    (void)setenv("ORRERY_DEBUG_NATIVE", native ? "1" : "", 1);
-    (void)execlp("gdb", "gdb", "-q", "-x", script, argv[0], (char *)NULL);
+    (void)setenv("ORRERY_DEBUG_NATIVE", native ? argv[0] : "", 1);
+    /* The script loads the launcher quietly, or gdb would say that it has no debugging symbols. */
+    (void)execlp("gdb", "gdb", "-q", "-x", script, native ? NULL : argv[0], (char *)NULL);
     buf_free(&arguments);
 }
 
