@@ -33,8 +33,8 @@ char **node_command_prepare(const char *const *argv, bool simulated, char *why, 
             debugger,
             strcmp(debugger, "dlv") == 0
                 ? "and shows what it prints. Orrery has no debugger for Go"
-                : "in pdb, Node's inspector or gdb, if it is a Python or JavaScript program or "
-                  "uses Orrery's C library");
+                : "in pdb, Node's inspector or gdb, if it is written in Python, JavaScript, "
+                  "Rust, C or C++");
         return NULL;
     }
     return route_prepare(argv, simulated, why, why_size);
