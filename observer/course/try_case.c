@@ -174,6 +174,15 @@ static void describe_failure(struct player *p, const struct report_property *fai
     }
 }
 
+/* Other warnings are about a single run's performance, so a test of many seeds omits them. */
+static void keep_warning(struct try_case *c)
+{
+    const struct report *r = check_report(c->check);
+    for (uint32_t i = 0; r && i < r->n_properties; i++)
+        if (r->properties[i].warning && strcmp(r->properties[i].name, "figure-2") == 0)
+            (void)snprintf(c->warning.text, sizeof c->warning.text, "%s", r->properties[i].summary);
+}
+
 static void decide_verdict(struct player *p, bool explain)
 {
     struct try_case *c = p->result;
@@ -184,6 +193,7 @@ static void decide_verdict(struct player *p, bool explain)
     const struct report_property *failure = first_failure(c->check);
     c->verdict = check_verdict(c->check);
     c->started = p->faults.started;
+    keep_warning(c);
     bool completed = (p->done || (p->reached_until && failure)) && !c->refusal[0];
     if (completed && (c->fatal.len > 0 || !p->faults.started))
         c->verdict = VERDICT_REFUTED;

@@ -15,7 +15,13 @@ struct try_extent {
     uint32_t cited[FINDING_EVENTS_MAX], n_cited; /* The indexes of the cited operations. */
 };
 
+/* A warning that a passing test reports, as the summary of its property, or "". */
+struct try_warning {
+    char text[256];
+};
+
 struct try_case {
+    struct try_warning warning;
     enum verdict verdict;
     char property[64]; /* The first property that failed, or "". */
     /* Two runs fail in the same way if their signatures are equal. A signature consists of the

@@ -220,10 +220,11 @@ class Catalog:
             for check in SLOW_TIDY_CHECKS.split():
                 # Building `all` also keeps the benchmarks compiling, and tells clang-tidy what each file includes.
                 yield Test(f"tidy/{check}", [*command, check], Suite.EXTENDED, Load.COMPILES, ("linters", "release:all"))
+            yield Test("tidy/go", [*command, "go"], Suite.EXTENDED, Load.COMPILES, ("go",))
             for check in QUICK_TIDY_CHECKS.split():
                 yield Test(f"tidy/{check}", [*command, check], Suite.DEFAULT)
             command = [sys.executable, "-B", tidy.with_name("prove.py"), self.build]
-            yield Test("tidy/bad-examples", command, Suite.EXTENDED, Load.COMPILES, ("linters",))
+            yield Test("tidy/bad-examples", command, Suite.EXTENDED, Load.COMPILES, ("linters", "go"))
 
     def simulations(self) -> Iterator[Test]:
         for protocol in self.protocols:
@@ -264,6 +265,10 @@ class Catalog:
             needs = ("go", "wasi")
             yield Test("sim/programs/launchers", ["bash", script, "system"], Suite.EXTENDED, Load.COMPILES, needs, Report.LINES)
             yield Test("launcher/runtimes", ["bash", script, "range"], Suite.RELEASE, Load.COMPILES, (*needs, "gdb"), Report.LINES)
+        for script in self.find("tests/mit_raft/check.py"):
+            for part, suite in (("quick", Suite.EXTENDED), ("full", Suite.EXHAUSTIVE)):
+                command = [sys.executable, "-B", script, self.orrery, part]
+                yield Test(f"sim/programs/mit-raft-{part}", command, suite, Load.COMPILES, ("go",), Report.LINES)
         for script in self.find("tests/programs/simulator.py"):
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]

@@ -17,6 +17,7 @@ const SPINS_MAX = 2000;
 const BUSY_MS_MAX = 4000; // This is less than a client's usual timeout, for which the program would be blamed.
 
 let memory, bytes, files;
+let logLineIsOpen = false;
 let busyMs = 0; // For how long the program has spun without looking for input.
 
 // Growing the memory detaches its old buffer.
@@ -56,10 +57,17 @@ const writer = (write) => (at, length) => {
     return length;
 };
 
+function writeLog(text) {
+    writeAll(2, text);
+    if (text) logLineIsOpen = !text.endsWith('\n');
+}
+
 const devices = {
     '/dev/stdin': { read: readStdin },
     '/dev/stdout': { write: writer(writeOut) },
-    '/dev/stderr': { write: writer((text) => writeAll(2, text)) },
+    '/dev/stderr': { write: writer(writeLog) },
+    // An adapter's annotations must begin a line, even if the adapted program has left one unfinished.
+    '/dev/annotations': { write: writer((text) => writeLog(logLineIsOpen ? `\n${text}` : text)) },
     '/dev/null': { read: () => 0, write: (_, length) => length },
     '/dev/urandom': { read: fillRandom },
 };
@@ -257,6 +265,7 @@ function run(compiled, imports, isGo) {
     memory = exports.memory;
     bytes = Buffer.from(memory.buffer);
     busyMs = 0;
+    logLineIsOpen = false;
     exports._start();
     processCalls.proc_exit(0);
 }

@@ -210,6 +210,19 @@ def debugging(folder: str) -> None:
             progress(f"{debugger} did not start: {output}")
 
 
+def mit_raft(folder: str) -> None:
+    source = Path(folder) / "src"
+    for layer in ("common", "2025"):
+        shutil.copytree(PROGRAMS.parent / "mit_raft" / layer, source, dirs_exist_ok=True)
+    for what, variants, ending, limit in (("a correct Raft", "", "passes mit-raft-snapshots", 90), ("a Raft with a bug", "bug-ignores-log", "1 failed", 30)):
+        progress(f"testing {what} from MIT's lab")
+        seconds, output = timed(["env", f"RAFT_VARIANTS={variants}", ORRERY, "try", "mit-raft", "--", str(source / "raft")])
+        if ending in output:
+            figure(f"mit-raft with {what}", seconds, "s", f"<= {limit}", seconds <= limit)
+        else:
+            progress(f"the test did not end as expected: {output}")
+
+
 def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         os.environ["XDG_STATE_HOME"] = folder
@@ -224,6 +237,7 @@ def main() -> None:
             "assignments": lambda: assignments(folder),
             "shrinking": lambda: shrinking(folder),
             "debugging": lambda: debugging(folder),
+            "mit-raft": lambda: mit_raft(folder),
         }
         wanted = os.environ.get("ORRERY_BENCH_TRY", "").split() or list(parts)
         if unknown := [name for name in wanted if name not in parts]:

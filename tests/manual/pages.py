@@ -231,6 +231,9 @@ PAGES = {
         Step(TRY_PARTITIONS, "5 seeds, 0 failed", before=add_retries),
         Step("./orrery try 3c --seeds 2 -- python3 broadcast/node.py", "2 seeds, 0 failed"),
     ],
+    "docs/mit-raft.md": [
+        Step("./orrery try mit-raft -- path/to/src/raft", skip="needs a solution of the lab, which tests/mit_raft provides"),
+    ],
     "docs/assignments.md": [
         LIST_ASSIGNMENTS,
         Step("./orrery assignments id-generator", "# Unique IDs"),

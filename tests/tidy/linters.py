@@ -82,6 +82,24 @@ def check_types(root):
     yield from lint(root, sources, "mypy", "--no-error-summary", "--disallow-untyped-defs", "--cache-dir=/dev/null")
 
 
+def check_go(root):
+    """Formats and vets the modules in starters. Other Go files become packages only when a test copies them."""
+    if not shutil.which("go"):
+        yield "go is not here: apt-get install golang-go"
+        return
+    for module in sorted(pathlib.Path(root).glob("starters/*/go.mod")):
+        folder = os.path.relpath(module.parent, root)
+        unformatted = subprocess.run(["gofmt", "-l", folder], cwd=root, capture_output=True, text=True, check=False)
+        for path in unformatted.stdout.splitlines():
+            yield f"{path}:1: not formatted by gofmt. To format it, run: gofmt -w {path}"
+        done = subprocess.run(["go", "vet", "./..."], cwd=module.parent, capture_output=True, text=True, check=False)
+        found = FINDING.findall(done.stderr)
+        for path, line, what in found:
+            yield f"{os.path.normpath(os.path.join(folder, path))}:{line}: {what}"
+        if done.returncode and not found:
+            yield f"go vet failed: {done.stderr.strip()[-300:]}"
+
+
 @functools.cache
 def digest(path):
     with open(path, "rb") as file:
@@ -180,5 +198,5 @@ def check_page(root, build):
             yield f"{os.path.relpath(file['filePath'], root)}:{fault.get('line', 1)}: {fault['message']} [{fault['ruleId']}]"
 
 
-ON_SOURCES = {"older": check_older, "shell": check_shell, "python": check_python, "types": check_types}
+ON_SOURCES = {"older": check_older, "shell": check_shell, "python": check_python, "types": check_types, "go": check_go}
 ON_BUILDS = {"c": check_c, "page": check_page, "prettier": check_prettier}

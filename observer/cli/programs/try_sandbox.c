@@ -2,6 +2,7 @@
 
 #include "cli/common/page.h"
 #include "cli/programs/assignments.h"
+#include "cli/programs/mit_raft.h"
 #include "cli/programs/try_report.h"
 #include "cli/programs/try_run.h"
 #include "session/session.h"
@@ -153,13 +154,17 @@ int try_sandbox_main(const struct cli_command *c, const struct sandbox_request *
     char why[600];
     if (try_options_init(&b.options, request->name, why, sizeof why))
         return run_sandbox(c, &b, request);
-    if (!assignments_open(&stages, request->name))
-        return EXIT_BAD_USAGE;
+    int code = mit_raft_is_name(request->name)
+                   ? mit_raft_open(&stages, request->name, request->program)
+               : assignments_open(&stages, request->name) ? EXIT_DONE
+                                                          : EXIT_BAD_USAGE;
+    if (code != EXIT_DONE)
+        return code;
     if (stages.n > 0)
         b.options = assignment_options(stages.all[stages.n - 1]);
     else
         assignments_format_unknown_name(request->name, true, why, sizeof why);
-    int code = stages.n > 0 ? run_sandbox(c, &b, request) : cli_bad_usage(c, why);
+    code = stages.n > 0 ? run_sandbox(c, &b, request) : cli_bad_usage(c, why);
     assignments_free(&stages);
     return code;
 }

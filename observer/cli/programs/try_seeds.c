@@ -341,6 +341,19 @@ static void echo_first_seed(const struct campaign *c)
     buf_free(&report.leads);
 }
 
+static void report_warning(const struct campaign *c)
+{
+    const struct try_options o = options_for_seed(c, c->tally.warned);
+    if (o.json) {
+        buf_printf(c->json, "\"warning\":{\"seed\":%" PRIu64 ",\"sentence\":", o.seed);
+        text_json(bytes_str(c->tally.warning.text), c->json);
+        buf_printf(c->json, "},");
+        return;
+    }
+    printf("Warning: %s.\n", c->tally.warning.text);
+    try_report_print_repeat("This may be harmless. To see the rule that it breaks, run:", &o);
+}
+
 static int report_no_failure(const struct campaign *c)
 {
     const struct try_tally *t = &c->tally;
@@ -348,6 +361,8 @@ static int report_no_failure(const struct campaign *c)
                                         : t->passed > 0;
     if (c->options.log_stderr)
         echo_first_seed(c);
+    if (t->warned)
+        report_warning(c);
     enum verdict verdict = enough ? VERDICT_PROVEN : VERDICT_UNKNOWN;
     if (c->options.json) {
         put_json_start(c);
@@ -379,6 +394,8 @@ static int run_campaign(struct campaign *c, struct try_case *result)
     } else {
         t->passed = result->verdict == VERDICT_PROVEN;
         t->inconclusive = !t->passed;
+        t->warning = result->warning;
+        t->warned = *t->warning.text ? c->options.seed : 0;
         t->first_inconclusive = t->passed ? 0 : c->options.seed;
     }
     try_case_free(result);

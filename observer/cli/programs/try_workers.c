@@ -33,6 +33,7 @@ struct finished {
     uint64_t seed;
     uint64_t verdict;
     uint64_t worst_step;
+    struct try_warning warning;
 };
 
 /* Takes the next seed from the queue and runs it. Returns false if no seed is left. */
@@ -46,7 +47,8 @@ static bool run_next_seed(const struct try_options *o, struct sim_programs *prog
     struct try_case c;
     one.seed = o->seed + index;
     try_case_run(&c, &one, programs, &(struct try_case_options){0});
-    *result = (struct finished){one.seed, c.refusal[0] ? VERDICT_REFUTED : c.verdict, c.worst};
+    *result =
+        (struct finished){one.seed, c.refusal[0] ? VERDICT_REFUTED : c.verdict, c.worst, c.warning};
     if (result->verdict == VERDICT_REFUTED)
         queue->stop = true;
     try_case_free(&c);
@@ -192,6 +194,10 @@ static uint64_t lowest_seed(uint64_t known, uint64_t seed)
 
 static void count_result(const struct finished *f, struct try_tally *t)
 {
+    if (*f->warning.text && lowest_seed(t->warned, f->seed) == f->seed) {
+        t->warned = f->seed;
+        t->warning = f->warning;
+    }
     if (f->verdict == VERDICT_REFUTED) {
         t->failed = lowest_seed(t->failed, f->seed);
         t->disturbed = t->disturbed || f->worst_step != STEP_DONE;

@@ -2,7 +2,7 @@
 #ifndef ORRERY_CLI_TRY_WORKERS_H
 #define ORRERY_CLI_TRY_WORKERS_H
 
-#include "course/try_options.h"
+#include "course/try_case.h"
 #include "sim/world/program.h"
 
 #include <sched.h>
@@ -34,7 +34,9 @@ struct try_tally {
     uint64_t passed, inconclusive;
     uint64_t first_inconclusive; /* The first inconclusive seed, or 0. */
     uint64_t failed;             /* The lowest seed that failed, or 0. */
-    bool crashed;                /* True if a worker process died or could not be started. */
+    uint64_t warned;             /* The lowest seed with a warning, or 0. */
+    struct try_warning warning;
+    bool crashed; /* True if a worker process died or could not be started. */
     /* True if the user's program crashed or reached a limit, perhaps for lack of resources. */
     bool disturbed;
 };

@@ -17,6 +17,7 @@ enum report_kind {
     RAFT_APPLIED,
     RAFT_STORED,
     RAFT_INSTALLED,
+    RAFT_NOT_LEADER,
     TXN_PREPARED,
     TXN_COMMITTED,
     TXN_ABORTED,

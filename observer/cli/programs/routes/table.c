@@ -1,8 +1,9 @@
+#include "cli/programs/routes/mit_raft.h"
 #include "cli/programs/routes/route.h"
 
 /* The last route accepts every command. */
 static const struct route *const routes[] = {
-    &route_go,         &route_cargo,  &route_wasi,   &route_python,
+    &route_mit_raft,   &route_go,     &route_cargo,  &route_wasi, &route_python,
     &route_javascript, &route_native, &route_direct, NULL,
 };
 

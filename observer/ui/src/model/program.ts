@@ -57,7 +57,8 @@ export function parseObject(text: string): Record<string, unknown> {
     }
 }
 
-export const isRaftWorkload = (workload: string): boolean => workload === 'raft-kv' || workload === 'leader-election';
+export const isRaftWorkload = (workload: string): boolean =>
+    ['raft-kv', 'leader-election', 'mit-raft'].includes(workload);
 
 /** The shards of a store with several replica groups (see node/base/roster.h). */
 export const shards = [0, 1, 2, 3];
@@ -82,6 +83,7 @@ const requestButtons: Record<string, Record<string, string>> = {
     'txn-rw-register': transactions,
     lock: { Lock: 'lock' },
     'leader-election': { 'Ask for the leader': 'get_leader' },
+    'mit-raft': { 'Call Start': 'start' },
     bank: { Transfer: 'transfer', 'Read balances': 'read' },
 };
 

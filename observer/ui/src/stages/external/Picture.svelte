@@ -44,7 +44,7 @@
             'Green entries have been applied. A question mark means',
             'that Orrery cannot tell whether the node has the entry.',
         ];
-        return ['The picture shows what your nodes have reported.', ...(s.workload === 'raft-kv' ? logs : [])];
+        return ['The picture shows what your nodes have reported.', ...(s.workload === 'leader-election' ? [] : logs)];
     });
 </script>
 

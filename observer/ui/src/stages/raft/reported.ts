@@ -55,8 +55,9 @@ export function applyReport(m: Member, json: string, event: number, nodeOf: (nam
         case 'recovered':
             return { ...next, log, votedFor: nodeOf(report.voted_for) };
         case 'role':
-            if (report.role !== 'follower' && report.role !== 'candidate') return m;
-            return { ...next, role: report.role === 'follower' ? follower : candidate, reportedRole: report.role };
+            // The interface of MIT's lab does not distinguish followers from candidates.
+            if (report.role !== 'follower' && report.role !== 'candidate' && report.role !== 'non-leader') return m;
+            return { ...next, role: report.role === 'candidate' ? candidate : follower, reportedRole: report.role };
         default:
             return m;
     }

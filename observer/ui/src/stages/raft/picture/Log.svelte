@@ -45,7 +45,9 @@
                 <text x={width / 2} y={height / 2 + 5} font-size="14" text-anchor="middle">{entry.short}</text>
             {:else if entry}
                 {@const write = entry.short}
-                {@const detail = entry.repeats ? `${entry.repeats} times` : `term ${entry.term}`}
+                <!-- A program may report an entry without its term, which is then 0. -->
+                {@const term = entry.term ? `term ${entry.term}` : ''}
+                {@const detail = entry.repeats ? `${entry.repeats} times` : term}
                 {#if layout.low}
                     {@const size = height > 30 ? 14 : 12}
                     <!-- Allow 10% more width, because this font is narrower than fitText() assumes. -->
@@ -53,7 +55,7 @@
                         >{fitText(width * 1.1, size, write)}</text
                     >
                     <text class="term" x={width / 2} y={height * 0.85} font-size="12" text-anchor="middle"
-                        >{fitText(width * 1.1, 12, `term ${entry.term}`, `${entry.term}`)}</text
+                        >{fitText(width * 1.1, 12, term, `${entry.term}`)}</text
                     >
                     <text class="index" x={width / 2} y={height + 11} font-size="12" text-anchor="middle"
                         >{fitText(width * 1.1, 12, `entry ${entry.index}`, `#${entry.index}`)}</text

@@ -1,0 +1,98 @@
+#include "cli/programs/mit_raft.h"
+
+#include "cli/common/cli.h"
+#include "cli/programs/routes/mit_raft.h"
+
+#include "base/must.h"
+#include "cluster/installed.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char whole_lab[] = "mit-raft";
+
+/* `evidence` says how the builder recognizes that a part is not written yet. */
+static const struct part {
+    const char *name, *evidence;
+} parts[] = {
+    {"mit-raft-election", "its RequestVote handler is empty"},
+    {"mit-raft-log", "it never fills in an ApplyMsg"},
+    {"mit-raft-persistence", "it never saves its state with the persister"},
+    {"mit-raft-snapshots", "its Snapshot method is empty"},
+};
+enum { PARTS = sizeof parts / sizeof *parts };
+
+static const struct part *first_unwritten;
+
+static bool selects(const char *name, const struct part *part)
+{
+    return strcmp(name, whole_lab) == 0 || strcmp(name, part->name) == 0;
+}
+
+bool mit_raft_is_name(const char *name)
+{
+    for (size_t i = 0; i < PARTS; i++)
+        if (selects(name, &parts[i]))
+            return true;
+    return false;
+}
+
+static bool load_part(struct assignments *list, const struct part *part)
+{
+    char starters[PATH_MAX], path[PATH_MAX + 100];
+    struct buf errors = {0};
+    installed_folder("starters", starters, sizeof starters);
+    (void)snprintf(path, sizeof path, "%s/mit-raft/parts/%s.yaml", starters, part->name);
+    struct assignment *a = assignment_load(path, &errors);
+    if (errors.len > 0)
+        (void)fwrite(errors.base, 1, errors.len, stderr);
+    buf_free(&errors);
+    if (!a)
+        return false;
+    a->path[0] = 0;
+    /* The last server is named n0, so each name has the number that the solution knows as `me`. */
+    for (size_t i = 0; i < a->file->n_scenarios; i++)
+        a->tests[i].from_zero = true;
+    list->all = must_grow(list->all, list->n, list->n + 1, sizeof *list->all);
+    list->all[list->n++] = a;
+    return true;
+}
+
+int mit_raft_open(struct assignments *list, const char *name, const char *const *program)
+{
+    char why[600];
+    struct mit_raft_progress progress;
+    *list = (struct assignments){0};
+    if (!program[0] || program[1] || !route_mit_raft.accepts(program, true))
+        return cli_fail(EXIT_BAD_USAGE,
+                        "put the folder that holds your raft.go after '--', as in 'orrery try "
+                        "mit-raft -- src/raft'");
+    if (!mit_raft_build(program[0], &progress, why, sizeof why))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    for (size_t i = 0; i < progress.parts_in_edition; i++) {
+        if (!selects(name, &parts[i]))
+            continue;
+        if (i >= progress.parts_written)
+            first_unwritten = &parts[progress.parts_written];
+        else if (!load_part(list, &parts[i]))
+            return EXIT_BAD_USAGE;
+    }
+    if (list->n > 0)
+        return EXIT_DONE;
+    return first_unwritten ? mit_raft_finish(EXIT_DONE)
+                           : cli_fail(EXIT_BAD_USAGE, "your Raft has no Snapshot method, so its "
+                                                      "edition of the lab has no such part");
+}
+
+int mit_raft_finish(int code)
+{
+    if (!first_unwritten || code == EXIT_BAD_USAGE)
+        return code;
+    (void)fflush(stdout);
+    (void)fprintf(stderr,
+                  "Your Raft is not ready for %s yet, because %s.\nOrrery did not test that part "
+                  "or any later one.\n",
+                  first_unwritten->name, first_unwritten->evidence);
+    return code == EXIT_DONE ? EXIT_UNKNOWN : code;
+}

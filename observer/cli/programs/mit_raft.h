@@ -1,0 +1,19 @@
+/* Tests an unchanged solution of the Raft lab of MIT 6.5840. The lab's parts are assignments in
+ * starters/mit-raft/parts. They are not listed with the others, because they have no starter
+ * program and no statement of their own. */
+#ifndef ORRERY_CLI_PROGRAMS_MIT_RAFT_H
+#define ORRERY_CLI_PROGRAMS_MIT_RAFT_H
+
+#include "course/assignment.h"
+
+/* Returns whether `name` is "mit-raft" or one of its parts, such as "mit-raft-log". */
+bool mit_raft_is_name(const char *name);
+/* Builds the solution, and loads the parts that `name` selects and that the solution has written.
+ * Returns EXIT_DONE if there is at least one. Otherwise, it prints the reason and returns the exit
+ * code. */
+int mit_raft_open(struct assignments *parts, const char *name, const char *const *program);
+/* Says which of the selected parts were left out because they are not written yet. Returns the
+ * exit code for the whole test, given the `code` of the parts that ran. */
+int mit_raft_finish(int code);
+
+#endif

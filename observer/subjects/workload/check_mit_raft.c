@@ -1,0 +1,212 @@
+/* Checks a solution of MIT's Raft lab (see docs/mit-raft.md). A failure rests only on
+ * what the solution returned from GetState and Start, on what it sent on its apply channel, and on
+ * the handout's time limits. Messages between the servers are never interpreted.
+ *
+ * The adapter checks what one server shows by itself, and reports it as a violation or a warning.
+ * This file compares the servers with each other. */
+#include "subjects/workload/check_reports.h"
+
+#include "base/must.h"
+#include "base/wire.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+enum { EVENT_TYPE = 1, EVENT_BODY = 2, NODES_MIN = 3, ELECTION_S = 5, AGREEMENT_S = 10 };
+
+/* --- the adapter's own findings --- */
+
+static const char *read_text(struct run *r, const struct json *body, const char *key)
+{
+    const struct json *value = json_get(body, key);
+    const struct bytes text = json_is(value, JSON_STRING) ? value->text : bytes_str("");
+    char *copy = arena_alloc(&r->arena, text.len + 1);
+    if (!copy)
+        return "";
+    memcpy(copy, text.base, text.len);
+    copy[text.len] = 0;
+    return copy;
+}
+
+void mit_raft_handle_event(struct run *r, const struct entry *e, struct bytes trace)
+{
+    const struct bytes type = wire_bytes(trace, EVENT_TYPE);
+    bool is_warning = bytes_equal(type, bytes_str("lab_warning"));
+    if (!is_warning && !bytes_equal(type, bytes_str("lab_violation"))) {
+        reports_add_event(r, e, trace);
+        return;
+    }
+    arena_clear(&r->arena);
+    const struct json *body = json_parse(&r->arena, wire_bytes(trace, EVENT_BODY), JSON_ALL, NULL);
+    const struct phrase node = phrase_node(r, e->node);
+    const struct phrase summary = phrase_text(bytes_str(read_text(r, body, "summary")));
+    struct property *p;
+    if (is_warning)
+        p = property_fail_if_strict(r, PROPERTY_FIGURE_2, "on %s, %s %s", node.text,
+                                    phrase_text(bytes_str(read_text(r, body, "place"))).text,
+                                    summary.text);
+    else if (json_is(json_get(body, "blocked"), JSON_TRUE))
+        p = property_fail(r, PROPERTY_DEADLOCK, "%s %s", node.text, summary.text);
+    else
+        p = property_fail(r, PROPERTY_INTERFACE, "%s %s", node.text, summary.text);
+    property_quote_lines(p, read_text(r, body, "details"), "");
+    if (is_warning)
+        property_explain(p, "This may be harmless. Orrery guessed the meaning of your variables "
+                            "from their names and types.");
+    property_cite_event(p, e->ordinal);
+}
+
+/* --- safety --- */
+
+static int compare_by_term(const void *left, const void *right)
+{
+    const struct reported *a = left, *b = right;
+    return a->term != b->term ? compare_numbers(a->term, b->term)
+                              : compare_numbers((int64_t)a->event, (int64_t)b->event);
+}
+
+static int compare_by_index(const void *left, const void *right)
+{
+    const struct reported *a = left, *b = right;
+    return a->index != b->index ? compare_numbers(a->index, b->index)
+                                : compare_numbers((int64_t)a->event, (int64_t)b->event);
+}
+
+static void check_one_leader_per_term(struct run *r)
+{
+    const struct selection leaders = reports_select(r, 1 << RAFT_ELECTED, compare_by_term);
+    for (size_t i = 1; i < leaders.n; i++) {
+        const struct reported *a = &leaders.all[i - 1], *b = &leaders.all[i];
+        if (a->term != b->term || a->node == b->node)
+            continue;
+        struct property *p =
+            property_fail(r, PROPERTY_ONE_LEADER, "%s and %s were both leaders of term %" PRId64,
+                          phrase_node(r, a->node).text, phrase_node(r, b->node).text, a->term);
+        property_explain(p,
+                         "GetState returned (%" PRId64 ", true) on both servers. A server may vote "
+                         "only once per term, even across a restart, and a candidate may count "
+                         "only the votes of its current term.",
+                         a->term);
+        property_cite_event(p, a->event);
+        property_cite_event(p, b->event);
+    }
+    property_pass(r, PROPERTY_ONE_LEADER, leaders.n, "GetState showed at most one leader per term");
+    free(leaders.all);
+}
+
+static void check_same_commands(struct run *r)
+{
+    const struct selection applied = reports_select(r, 1 << RAFT_APPLIED, compare_by_index);
+    const struct reported *first = NULL, *second = NULL;
+    for (size_t i = 1; i < applied.n; i++) {
+        const struct reported *a = &applied.all[i - 1], *b = &applied.all[i];
+        if (a->index == b->index && a->command != b->command &&
+            (!second || b->event < second->event)) {
+            first = a;
+            second = b;
+        }
+    }
+    if (second) {
+        struct property *p = property_fail(
+            r, PROPERTY_STATE_MACHINE,
+            "%s applied another command at index %" PRId64 " than %s had",
+            phrase_node(r, second->node).text, second->index, phrase_node(r, first->node).text);
+        property_explain(p, "A command that any server has sent on applyCh is committed, so no "
+                            "server may ever send a different command with the same CommandIndex.");
+        property_cite_event(p, first->event);
+        property_cite_event(p, second->event);
+    }
+    property_pass(r, PROPERTY_STATE_MACHINE, applied.n,
+                  "all servers sent the same commands on applyCh");
+    free(applied.all);
+}
+
+/* --- time limits --- */
+
+/* Returns when the period's majority began to be without a leader for too long, or NEVER. A server
+ * counts as a leader for as long as GetState says so, even if its term is over. */
+static uint64_t find_time_without_leader(const struct run *r, const struct period *period)
+{
+    const struct selection *events = &r->reports->events;
+    bool *leads = must_alloc(r->roster.nodes + 1, sizeof *leads);
+    uint64_t since = period->begin_ns, until = period->end_ns;
+    uint32_t leaders = 0;
+    for (size_t i = 0; i < events->n && events->all[i].ns < period->end_ns; i++) {
+        const struct reported *x = &events->all[i];
+        if (x->kind == RAFT_APPLIED || period->group[x->node] != period->majority ||
+            run_find_crash(r, x->node, x->event, period->event))
+            continue;
+        if (leaders == 0 && x->ns > since + ELECTION_S * NS_PER_S) {
+            until = x->ns;
+            break;
+        }
+        if (leads[x->node] && x->ns > since)
+            since = x->ns;
+        leaders -= leads[x->node];
+        leads[x->node] = x->kind == RAFT_ELECTED;
+        leaders += leads[x->node];
+    }
+    free(leads);
+    return leaders == 0 && until > since + ELECTION_S * NS_PER_S ? since : NEVER;
+}
+
+static void check_elections_finish(struct run *r)
+{
+    for (size_t i = 0; i < r->reports->n_periods; i++) {
+        const struct period *period = &r->reports->periods[i];
+        uint64_t since = period->majority ? find_time_without_leader(r, period) : NEVER;
+        if (since == NEVER)
+            continue;
+        struct property *p = property_fail(
+            r, PROPERTY_LIVENESS, "a connected majority had no leader for %d s", ELECTION_S);
+        property_explain(p,
+                         "From %s on, %s could reach each other, but GetState named none of them "
+                         "as the leader within the %d s that the lab allows.",
+                         phrase_time(since).text, phrase_group(r, period, period->majority).text,
+                         ELECTION_S);
+        property_cite_event(p, period->event);
+    }
+}
+
+static void check_final_agreement(struct run *r)
+{
+    for (uint32_t node = 1; node <= r->roster.nodes; node++) {
+        const struct call *last = NULL;
+        for (uint32_t i = 0; i < r->n_calls; i++)
+            last = r->calls[i].f == F_AGREE && r->calls[i].node == node ? &r->calls[i] : last;
+        arena_clear(&r->arena);
+        if (!last || json_is(json_get(run_parse(r, last->reply), "done"), JSON_TRUE))
+            continue;
+        struct property *p =
+            property_fail(r, PROPERTY_LIVENESS, "%s applied no new command within %d s",
+                          phrase_node(r, node).text, AGREEMENT_S);
+        property_explain(p,
+                         "From %s on, all servers were running and could reach each other. Orrery "
+                         "kept calling Start on all of them, as the lab's tester does, but none of "
+                         "those commands arrived on the applyCh of %s.",
+                         phrase_time(r->final_ns).text, phrase_node(r, node).text);
+        property_cite_event(p, last->complete_event);
+    }
+}
+
+/* A deadlock or a crash explains a lack of progress better than a missed time limit does. Smaller
+ * clusters are skipped, because the lab never uses them. */
+static void check_time_limits(struct run *r)
+{
+    if (run_has_failed(r) || r->sandbox || r->roster.nodes < NODES_MIN)
+        return;
+    reports_update_periods(r);
+    check_elections_finish(r);
+    if (final_reads_are_fair(r, PROPERTY_LIVENESS))
+        check_final_agreement(r);
+    property_pass(r, PROPERTY_LIVENESS, 1, "the servers kept the lab's time limits");
+}
+
+void mit_raft_check(struct run *r)
+{
+    if (!reports_complete(r, PROPERTY_ONE_LEADER))
+        return;
+    check_one_leader_per_term(r);
+    check_same_commands(r);
+    check_time_limits(r);
+}

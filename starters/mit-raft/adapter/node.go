@@ -1,0 +1,178 @@
+// Package adapter runs one server of a Raft that was written for the lab of MIT 6.5840 as an Orrery
+// node. It plays the parts of the lab's network and tester.
+//
+// Goroutines are never preempted under WASI, so the package's own state needs no locks.
+package adapter
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"math/rand"
+	"os"
+	"reflect"
+	"runtime/debug"
+)
+
+// Lab describes a solution and its edition of the lab. The builder fills it in.
+type Lab struct {
+	Make      any    // The lab's Make function, whose types differ between editions.
+	Persister any    // A new persister.
+	Module    string // The prefix of the solution's files in a stack trace.
+	// The tester of this edition calls CondInstallSnapshot.
+	ConditionalInstall bool
+	// The tester of this edition rejects a repeated entry once it takes snapshots.
+	RejectsRepeats bool
+}
+
+// A body has the fields of all messages that the node receives.
+type body struct {
+	Type      string   `json:"type"`
+	MsgID     int      `json:"msg_id"`
+	InReplyTo int      `json:"in_reply_to"`
+	Self      string   `json:"node_id"`
+	Names     []string `json:"node_ids"`
+	Records   []record `json:"values"`
+	Part      part     `json:"part"`
+	Command   int      `json:"command"`
+	Gob       []byte   `json:"gob"`
+}
+
+type message struct {
+	Src  string
+	Body body
+}
+
+type object = map[string]any
+
+const memoryBeforeCollection = 256 << 20
+
+var (
+	lab   Lab
+	names []string // The index of a name is the server's number.
+	me    int
+	// The solution may reseed or use the global generator, so the adapter has its own.
+	random = rand.New(rand.NewSource(rand.Int63()))
+
+	stdout      = *os.Stdout
+	annotations *os.File
+)
+
+// The solution's logging must not change the run. Logging allocates memory, and a garbage collection
+// reorders goroutines. It also creates maps, which share the runtime's generator with an unseeded
+// math/rand.
+func init() {
+	*os.Stdout = *os.Stderr
+	debug.SetGCPercent(-1)
+	debug.SetMemoryLimit(memoryBeforeCollection)
+	rand.Seed(random.Int63())
+}
+
+// refuse ends the test without blaming the solution.
+func refuse(format string, args ...any) {
+	fmt.Fprintf(&stdout, "%s\n", toJSON(object{"unsupported": fmt.Sprintf(format, args...)}))
+	os.Exit(2)
+}
+
+func toJSON(value any) []byte {
+	text, err := json.Marshal(value)
+	if err != nil {
+		refuse("The adapter cannot encode a %T (%v).", value, err)
+	}
+	return text
+}
+
+func envelope(dest string, body []byte) []byte {
+	return fmt.Appendf(nil, "{\"src\":%q,\"dest\":%q,\"body\":%s}\n", names[me], dest, body)
+}
+
+func send(dest string, body []byte) { writeAfterSaves(&stdout, envelope(dest, body)) }
+
+func report(event object) {
+	writeAfterSaves(annotations, fmt.Appendf(nil, "@event %s\n", toJSON(event)))
+}
+
+func answer(request message, reply object) {
+	reply["type"], reply["in_reply_to"] = request.Body.Type+"_ok", request.Body.MsgID
+	send(request.Src, toJSON(reply))
+}
+
+func serverNumber(name string) int {
+	for i := range names {
+		if names[i] == name {
+			return i
+		}
+	}
+	return -1
+}
+
+// Run handles the node's input until it ends.
+func Run(description Lab) {
+	var greeting message
+	var err error
+	lab = description
+	if annotations, err = os.OpenFile("/dev/annotations", os.O_WRONLY, 0); err != nil {
+		refuse("The adapter runs only in Orrery's simulator (%v).", err)
+	}
+	for input := bufio.NewReaderSize(os.Stdin, 1<<16); ; {
+		var m message
+		line, err := input.ReadBytes('\n')
+		if err != nil {
+			return
+		}
+		if err := json.Unmarshal(line, &m); err != nil {
+			refuse("The adapter cannot read a message (%v). Use 'orrery try mit-raft'.", err)
+		}
+		switch {
+		case serverNumber(m.Src) >= 0:
+			receiveFromPeer(m)
+		case m.Body.Type == "init":
+			greeting, names = m, m.Body.Names
+			me = serverNumber(m.Body.Self)
+			send("disk", []byte(`{"type":"load","msg_id":1}`))
+		case m.Body.Type == "load_ok":
+			go startServer(m.Body.Records, greeting)
+		case m.Body.Type == "append_ok":
+			finishSave()
+		case m.Src == "disk":
+			refuse("Your Raft saved more than the 16 MiB that the simulator can store.")
+		default:
+			go serveClient(m)
+		}
+	}
+}
+
+// The part of the lab's interface that all editions have.
+type raftServer interface {
+	GetState() (int, bool)
+	Start(command any) (int, int, bool)
+}
+
+var (
+	raft    raftServer
+	started = make(chan struct{}) // Closed when Make has returned.
+)
+
+func startServer(records []record, greeting message) {
+	makeRaft := reflect.ValueOf(lab.Make)
+	peers := reflect.MakeSlice(makeRaft.Type().In(0), len(names), len(names))
+	for i := range names {
+		end := reflect.New(peers.Type().Elem().Elem())
+		end.Elem().FieldByName("OrreryPeer").SetInt(int64(i))
+		peers.Index(i).Set(end)
+	}
+	restorePersister(records)
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
+	go readApplyChannel(applyCh)
+	answer(greeting, object{})
+	mustReturn("Make", func() {
+		made := makeRaft.Call([]reflect.Value{peers, reflect.ValueOf(me), reflect.ValueOf(lab.Persister), applyCh})
+		var ok bool
+		if raft, ok = made[0].Interface().(raftServer); !ok {
+			refuse("The result of Make lacks the lab's GetState or Start method.")
+		}
+	})
+	guessVariables()
+	close(started)
+	pollState()
+}

@@ -1,0 +1,124 @@
+package adapter
+
+// An RPC becomes two messages that are named after its method. The arguments and the reply travel
+// as gobs, as they do in the lab. The other fields of a message are only for the reader.
+
+import (
+	"encoding/base64"
+	"fmt"
+	"reflect"
+	"strings"
+	"time"
+)
+
+type requestKey struct {
+	src string
+	id  int
+}
+
+var (
+	// A reply to an earlier incarnation must not match a new call.
+	lastID  = (1 + random.Intn(1<<20)) * 1_000_000
+	pending = map[int]chan []byte{}
+	handled = map[requestKey]bool{}
+)
+
+func newID() int {
+	lastID++
+	return lastID
+}
+
+// The JSON decoder ignores case, so these names would be mistaken for fields of a body.
+var reservedNames = map[string]bool{"type": true, "msg_id": true, "in_reply_to": true, "node_id": true,
+	"node_ids": true, "values": true, "part": true, "command": true, "gob": true}
+
+// appendReadableFields appends the numbers and booleans of a struct, and the lengths of its slices.
+func appendReadableFields(text []byte, v reflect.Value) []byte {
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		field, value := v.Type().Field(i), v.Field(i)
+		switch {
+		case !field.IsExported() || reservedNames[strings.ToLower(field.Name)]:
+		case value.CanInt():
+			text = fmt.Appendf(text, `,"%s":%d`, field.Name, value.Int())
+		case value.CanUint():
+			text = fmt.Appendf(text, `,"%s":%d`, field.Name, value.Uint())
+		case value.Kind() == reflect.Bool:
+			text = fmt.Appendf(text, `,"%s":%t`, field.Name, value.Bool())
+		case value.Kind() == reflect.Slice:
+			text = fmt.Appendf(text, `,"len(%s)":%d`, field.Name, value.Len())
+		}
+	}
+	return text
+}
+
+func sendToPeer(dest, kind, idName string, id int, value any) {
+	text := fmt.Appendf(nil, `{"type":%q,%q:%d`, kind, idName, id)
+	text = appendReadableFields(text, follow(reflect.ValueOf(value)))
+	send(dest, fmt.Appendf(text, `,"gob":"%s"}`, base64.StdEncoding.EncodeToString(toGob(value))))
+}
+
+// The lab's network takes between 0 and 7 s to give up on a call.
+func drawTimeout() time.Duration {
+	if random.Intn(3) == 0 && !calm {
+		return time.Duration(200+random.Intn(300)) * time.Millisecond
+	}
+	return 2 * time.Second
+}
+
+// Call replaces the body of labrpc's ClientEnd.Call.
+func Call(peer int, method string, args, reply any) bool {
+	delay()
+	name := method[strings.LastIndex(method, ".")+1:]
+	noteActivity(name)
+	id, replies := newID(), make(chan []byte, 1)
+	if peer == me { // The simulator's nodes have no link to themselves.
+		fromGob(toGob(handle(me, name, toGob(args))), reply)
+		return true
+	}
+	pending[id] = replies
+	defer delete(pending, id)
+	sendToPeer(names[peer], name, "msg_id", id, args)
+	timer := time.NewTimer(drawTimeout())
+	defer timer.Stop()
+	select {
+	case data := <-replies:
+		fromGob(data, reply)
+		return true
+	case <-timer.C:
+		return false
+	}
+}
+
+// receiveFromPeer drops duplicates, because the lab's network makes none.
+func receiveFromPeer(m message) {
+	key := requestKey{m.Src, m.Body.MsgID}
+	if replies := pending[m.Body.InReplyTo]; replies != nil {
+		delete(pending, m.Body.InReplyTo)
+		replies <- m.Body.Gob
+	} else if m.Body.InReplyTo == 0 && !handled[key] {
+		handled[key] = true
+		go func() {
+			reply := handle(serverNumber(m.Src), m.Body.Type, m.Body.Gob)
+			sendToPeer(m.Src, m.Body.Type+"Reply", "in_reply_to", m.Body.MsgID, reply)
+		}()
+	}
+}
+
+var handlers = map[string]reflect.Value{}
+
+// handle runs the solution's RPC handler and returns a pointer to its reply.
+func handle(from int, name string, data []byte) any {
+	<-started
+	if _, known := handlers[name]; !known {
+		handlers[name] = reflect.ValueOf(raft).MethodByName(name)
+	}
+	handler := handlers[name]
+	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Pointer {
+		panic(fmt.Sprintf("%s called Raft.%s, but there is no such RPC handler", names[from], name))
+	}
+	args, reply := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
+	fromGob(data, args.Interface())
+	watchHandler(from, name, func() { handler.Call([]reflect.Value{args.Elem(), reply}) })
+	noteActivity(name + "Reply")
+	return reply.Interface()
+}

@@ -1,0 +1,131 @@
+package adapter
+
+// The service reads the apply channel. It is never stricter than the tester of the solution's
+// edition, and its snapshots have the tester's format, because some solutions look into them.
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"reflect"
+)
+
+const snapshotInterval = 10
+
+var (
+	commands      = []any{nil} // The applied commands by index. The first entry has index 1.
+	promisedIndex = map[int]int{}
+)
+
+func lastApplied() int { return len(commands) - 1 }
+
+func noteCommand(command any) {
+	number, _ := command.(int)
+	agreed = agreed || number >= firstFinalCommand && calm
+}
+
+// restoreSnapshot returns false if the service did not make the snapshot.
+func restoreSnapshot(data []byte) bool {
+	var index int
+	var restored []any
+	decoder := gob.NewDecoder(bytes.NewReader(data))
+	if decoder.Decode(&index) != nil || decoder.Decode(&restored) != nil || index != len(restored)-1 {
+		return false
+	}
+	commands = restored
+	for _, command := range commands {
+		noteCommand(command)
+	}
+	return true
+}
+
+func installSnapshot(term, index int, data []byte) {
+	<-started
+	installer, conditional := raft.(interface {
+		CondInstallSnapshot(term, index int, snapshot []byte) bool
+	})
+	accepted := true
+	if conditional && lab.ConditionalInstall {
+		mustReturn("CondInstallSnapshot", func() { accepted = installer.CondInstallSnapshot(term, index, data) })
+	}
+	switch {
+	case !accepted:
+	case !restoreSnapshot(data):
+		violate(object{"summary": "sent a snapshot on applyCh that the service never made",
+			"details": fmt.Sprintf("It had %d bytes, and its SnapshotIndex was %d.", len(data), index)})
+	case lastApplied() != index:
+		violate(object{"summary": fmt.Sprintf("sent the snapshot of index %d with SnapshotIndex %d", lastApplied(), index),
+			"details": "A snapshot and its index must always be stored and sent together."})
+	default:
+		report(object{"type": "installed", "index": index})
+	}
+}
+
+func takeSnapshot(index int) {
+	<-started
+	if server, ok := raft.(interface{ Snapshot(int, []byte) }); ok {
+		mustReturn("Snapshot", func() { server.Snapshot(index, toGob(index, commands)) })
+	}
+}
+
+// describeCommand returns a value that is the same on all servers. Any command that is not a number
+// is a no-op entry of the solution's own, which gob may have changed on its way.
+func describeCommand(command any) any {
+	if number, ok := command.(int); ok && number >= firstCommand {
+		return number
+	}
+	return nil
+}
+
+func applyCommand(index int, command any) {
+	expected := lastApplied() + 1
+	mayRepeat := currentPart != compaction || !lab.RejectsRepeats
+	if index < 1 || index < expected && currentPart == compaction && mayRepeat {
+		return
+	}
+	if index > expected || index < expected && !mayRepeat {
+		violate(object{"summary": fmt.Sprintf("sent index %d on applyCh when index %d was next", index, expected),
+			"details": "Entries and snapshots must arrive on applyCh in the order of the log, without gaps."})
+		return
+	}
+	report(object{"type": "applied", "index": index, "command": describeCommand(command)})
+	number, _ := command.(int)
+	if promised, known := promisedIndex[number]; known && promised != index {
+		violate(object{"summary": fmt.Sprintf("applied a command at index %d, but Start had returned %d", index, promised),
+			"details": "Start must return the index that the command will have if it is ever committed."})
+	}
+	if index < expected {
+		return
+	}
+	commands = append(commands, describeCommand(command))
+	noteCommand(command)
+	compareWithApplied(index, number)
+	if currentPart == compaction && (index+1)%snapshotInterval == 0 {
+		takeSnapshot(index)
+	}
+}
+
+func readApplyChannel(applyCh reflect.Value) {
+	for _, name := range []string{"CommandValid", "Command", "CommandIndex"} {
+		if _, found := applyCh.Type().Elem().FieldByName(name); !found {
+			refuse("ApplyMsg has no field %s. Orrery supports the editions of the lab since 2018.", name)
+		}
+	}
+	for {
+		delay()
+		m, open := applyCh.Recv()
+		if !open {
+			return
+		}
+		isSnapshot, index := m.FieldByName("SnapshotValid"), toNumber(m.FieldByName("CommandIndex"))
+		switch {
+		case isSnapshot.IsValid() && isSnapshot.Bool():
+			if currentPart == compaction {
+				installSnapshot(toNumber(m.FieldByName("SnapshotTerm")), toNumber(m.FieldByName("SnapshotIndex")),
+					m.FieldByName("Snapshot").Bytes())
+			}
+		case m.FieldByName("CommandValid").Bool():
+			applyCommand(index, m.FieldByName("Command").Interface())
+		}
+	}
+}

@@ -1,0 +1,173 @@
+package adapter
+
+// This file uses GetState and Start as the lab's tester does, and notices calls that never return.
+
+import (
+	"fmt"
+	"path"
+	"runtime"
+	"sort"
+	"strings"
+	"time"
+)
+
+// A part has the values of LabPart in proto/workload.proto.
+type part int
+
+const (
+	elections part = iota
+	replication
+	compaction
+)
+
+const (
+	pollInterval  = 100 * time.Millisecond
+	retryInterval = 2 * time.Second
+	deadlockTime  = 10 * time.Second
+	// The clients' commands lie between these two values, and those of the final agreement above both.
+	firstCommand      = 101
+	firstFinalCommand = 1_000_000
+)
+
+var (
+	currentPart part
+	calm        bool // The faults are over, and the handout's time limit for an agreement applies.
+	agreed      bool
+	violated    bool
+
+	shownTerm, ledTerm = -1, -1 // ledTerm is -1 unless GetState last named this server as the leader.
+	pollRequests       = make(chan struct{}, 1)
+	lastActivity       string
+	lastPoll           time.Time
+)
+
+// violate reports a failure. Later ones would only be its consequences.
+func violate(event object) {
+	if !violated {
+		violated, event["type"] = true, "lab_violation"
+		report(event)
+	}
+}
+
+func getState() (term int, leads bool) {
+	before := termGuess.number()
+	mustReturn("GetState", func() { term, leads = raft.GetState() })
+	compareWithState(before, term, leads)
+	if leads && term != ledTerm {
+		report(object{"type": "elected", "term": term})
+	} else if !leads && (ledTerm >= 0 || term != shownTerm) {
+		report(object{"type": "role", "role": "non-leader", "term": term})
+	}
+	shownTerm, ledTerm = term, -1
+	if leads {
+		ledTerm = term
+	}
+	return term, leads
+}
+
+// noteActivity asks for a call of GetState. A timer would cost a step of the simulator each time,
+// and a server whose role has changed soon sends or handles another kind of RPC.
+func noteActivity(rpc string) {
+	observe()
+	if now := time.Now(); rpc != lastActivity || now.Sub(lastPoll) >= pollInterval {
+		lastActivity, lastPoll = rpc, now
+		select {
+		case pollRequests <- struct{}{}:
+		default:
+		}
+	}
+}
+
+func pollState() {
+	for range pollRequests {
+		getState()
+	}
+}
+
+func start(command int) (index, term int, leads bool) {
+	mustReturn("Start", func() { index, term, leads = raft.Start(command) })
+	if leads {
+		promisedIndex[command] = index
+	}
+	return index, term, leads
+}
+
+// seekAgreement submits commands as the lab's tester does when it allows retries. Other servers may
+// depend on this one, so it continues after its own success.
+func seekAgreement() {
+	getState()
+	agreed = agreed || currentPart == elections
+	for command := firstFinalCommand * (me + 1); currentPart != elections; command++ {
+		if _, _, leads := start(command); leads {
+			time.Sleep(retryInterval)
+		} else {
+			time.Sleep(pollInterval)
+		}
+	}
+}
+
+func serveClient(m message) {
+	switch m.Body.Type {
+	case "configure":
+		currentPart = m.Body.Part
+		answer(m, object{})
+	case "agree":
+		if !calm {
+			calm = true
+			go func() { <-started; seekAgreement() }()
+		}
+		answer(m, object{"done": agreed})
+	case "get_state":
+		<-started
+		term, leads := getState()
+		answer(m, object{"term": term, "leader": leads})
+	case "start":
+		<-started
+		index, term, leads := start(m.Body.Command)
+		answer(m, object{"index": index, "term": term, "leader": leads})
+	default:
+		refuse("The lab's Raft cannot answer a %s request. Use 'orrery try mit-raft'.", m.Body.Type)
+	}
+}
+
+// mustReturn reports a deadlock if a call of the solution takes longer than a whole agreement may.
+func mustReturn(method string, call func()) {
+	var timer *time.Timer
+	began := time.Now()
+	timer = time.AfterFunc(deadlockTime, func() {
+		if time.Since(began) > deadlockTime+pollInterval { // The timer is late, so the whole server was paused.
+			began = time.Now()
+			timer.Reset(deadlockTime)
+			return
+		}
+		violate(object{"blocked": true, "summary": fmt.Sprintf("did not return from %s within %v", method, deadlockTime),
+			"details": "Its goroutines were waiting at these lines:\n" + strings.Join(waitingGoroutines(), "\n")})
+	})
+	call()
+	timer.Stop()
+}
+
+// waitingGoroutines describes the innermost line of the solution in each goroutine's stack.
+func waitingGoroutines() []string {
+	buffer := make([]byte, 4<<20)
+	seen := map[string]bool{}
+	var places []string
+	for _, stack := range strings.Split(string(buffer[:runtime.Stack(buffer, true)]), "\n\n") {
+		// The heading is "goroutine 7 [chan send]:". Each frame has a line for its function and one for its file.
+		lines := strings.Split(stack, "\n")
+		_, reason, _ := strings.Cut(strings.TrimSuffix(lines[0], "]:"), "[")
+		for i := 2; i < len(lines) && !strings.HasPrefix(lines[i-1], "created by"); i += 2 {
+			file, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " +0x")
+			if !strings.HasPrefix(file, lab.Module) || strings.Contains(file, "/orrery_") {
+				continue
+			}
+			if place := fmt.Sprintf("  %s (%s)", path.Base(file), reason); !seen[place] {
+				seen[place] = true
+				places = append(places, place)
+			}
+			break
+		}
+	}
+	sort.Strings(places)
+	return places
+}

@@ -1,0 +1,3 @@
+module orrery/mitraft
+
+go 1.19

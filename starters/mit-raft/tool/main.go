@@ -1,0 +1,154 @@
+// The builder compiles a solution of the Raft lab of MIT 6.5840 together with the adapter, and
+// writes the WASI module to stdout. It never writes to the solution's folders: every change exists
+// only in an overlay for `go build`, and every line keeps its number.
+//
+// Usage: builder ADAPTER_FOLDER RAFT_FOLDER WORK_FOLDER
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+const mainTemplate = `package main
+
+import (
+	adapter %q
+	raft %q
+	persister %q
+)
+
+func main() {
+	adapter.Run(adapter.Lab{Make: raft.%s, Persister: persister.MakePersister(), Module: %q,
+		ConditionalInstall: %t, RejectsRepeats: %t})
+}
+`
+
+// A build is one attempt to compile a solution.
+type build struct {
+	*solution
+	work    string
+	overlay map[string]string
+}
+
+func check(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func readFile(path string) string {
+	text, err := os.ReadFile(path)
+	check(err)
+	return string(text)
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func (b *build) replace(path, text string) {
+	b.overlay[path] = filepath.Join(b.work, fmt.Sprintf("%d-%s", len(b.overlay), filepath.Base(path)))
+	check(os.WriteFile(b.overlay[path], []byte(text), 0o600))
+}
+
+// addAdapter makes the adapter a package of the solution's module. A build constraint gives its files
+// a newer language version, because the solution's go.mod must keep its own.
+func (b *build) addAdapter(folder string) {
+	for _, pattern := range []string{"*.go", "sync/*.go"} {
+		files, err := filepath.Glob(filepath.Join(folder, pattern))
+		check(err)
+		for _, file := range files {
+			text := strings.ReplaceAll(readFile(file), "orrery/mitraft/adapter", b.adapterPath())
+			b.replace(filepath.Join(b.root, adapterFolder, strings.TrimPrefix(file, folder)), "//go:build go1.21\n\n"+text)
+		}
+	}
+	b.replace(filepath.Join(b.root, mainFolder, "main.go"), fmt.Sprintf(mainTemplate, b.adapterPath(),
+		b.importPath(b.raftFolder), b.importPath(b.persisterFolder), b.makeName, b.module+"/",
+		b.conditionalInstall, b.rejectsRepeats))
+}
+
+// moduleFlags lets Go complete go.mod and go.sum in copies of them.
+func (b *build) moduleFlags() []string {
+	if exists(filepath.Join(b.root, "vendor", "modules.txt")) {
+		return nil
+	}
+	goMod, goSum := filepath.Join(b.root, "go.mod"), filepath.Join(b.root, "go.sum")
+	text := "module " + b.module + "\n\ngo 1.21\n" // Without a go.mod, Go also uses this language version.
+	if exists(goMod) {
+		text = readFile(goMod)
+	} else {
+		b.replace(goMod, text)
+	}
+	check(os.WriteFile(filepath.Join(b.work, "go.mod"), []byte(text), 0o600))
+	if exists(goSum) {
+		check(os.WriteFile(filepath.Join(b.work, "go.sum"), []byte(readFile(goSum)), 0o600))
+	}
+	return []string{"-mod=mod", "-modfile", filepath.Join(b.work, "go.mod")}
+}
+
+// compile returns the module, or an error with the compiler's own words.
+func compile(s *solution, adapter, work string, instrumented bool) ([]byte, error) {
+	b := &build{s, work, map[string]string{}}
+	b.addAdapter(adapter)
+	for _, f := range s.files {
+		if text, changed := f.rewrite(s, instrumented); changed {
+			b.replace(f.path, text)
+		}
+	}
+	overlay, module := filepath.Join(work, "overlay.json"), filepath.Join(work, "raft.wasm")
+	// With the appengine tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
+	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", "appengine",
+		"-overlay", overlay, "-o", module}, b.moduleFlags()...)
+	text, err := json.Marshal(map[string]any{"Replace": b.overlay})
+	check(err)
+	check(os.WriteFile(overlay, text, 0o600))
+	command := exec.Command("go", append(arguments, "./"+mainFolder)...)
+	command.Dir = s.root
+	command.Env = append(command.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GO111MODULE=on",
+		"GOWORK=off", "GOFLAGS=")
+	if output, err := command.CombinedOutput(); err != nil {
+		return nil, errors.New(b.restorePaths(strings.TrimSpace(string(output))))
+	}
+	return os.ReadFile(module)
+}
+
+func (b *build) restorePaths(text string) string {
+	for path, copied := range b.overlay {
+		own, _ := filepath.Rel(b.root, path)
+		relative, _ := filepath.Rel(b.root, copied)
+		text = strings.ReplaceAll(strings.ReplaceAll(text, relative, own), copied, own)
+	}
+	return text
+}
+
+// progressSection returns a custom section for the end of the module. Orrery reads its last two
+// bytes (see observer/cli/programs/routes/mit_raft.c).
+func progressSection(s *solution) []byte {
+	const name = "orrery"
+	content := append(append([]byte{byte(len(name))}, name...), s.partsWritten(), s.partsInEdition())
+	return append([]byte{0, byte(len(content))}, content...)
+}
+
+func main() {
+	if len(os.Args) != 4 {
+		check(errors.New("usage: builder ADAPTER_FOLDER RAFT_FOLDER WORK_FOLDER"))
+	}
+	adapter, work := os.Args[1], os.Args[3]
+	s := readSolution(os.Args[2])
+	module, err := compile(s, adapter, work, true)
+	if err != nil { // Only the errors of a build without the inserted calls are certainly the solution's.
+		module, err = compile(s, adapter, work, false)
+		check(err)
+		fmt.Fprintln(os.Stderr, "Orrery could not instrument your Raft, so it will find fewer races and give no warnings.")
+	}
+	_, err = os.Stdout.Write(append(module, progressSection(s)...))
+	check(err)
+}

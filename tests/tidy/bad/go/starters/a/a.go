@@ -1,0 +1,6 @@
+package a
+
+func Same(n int) int {
+  n = n
+	return n
+}
