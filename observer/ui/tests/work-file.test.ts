@@ -181,10 +181,10 @@ describe.runIf(site !== '')('students who share two computers', () => {
             for (const computer of computers) await computer.load();
             const [first, second] = computers as [Computer, Computer];
             first.edit(pick(languageNames), 1);
-            await first.test(first.drafts.language(first.assignment, ''), 2, 1);
-            for (const computer of [first, second]) await computer.rename(pick(students));
+            for (const student of students) await first.rename(student);
+            await second.rename(pick(students));
 
-            for (let time = 3; time <= 80; time++) {
+            for (let time = 2; time <= 80; time++) {
                 const here = pick(computers);
                 const edit = () => here.edit(pick(languageNames), time);
                 const actions = {

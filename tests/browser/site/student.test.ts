@@ -79,7 +79,7 @@ describe.runIf(site !== '')('a student', () => {
             await page.goto(`${served.address}#/exercises?title=Lesson&programming=id-generator:1`);
             await nameField(page).press('Control+a');
             await nameField(page).pressSequentially(student);
-            await page.getByRole('link', { name: /1 point/ }).click();
+            await page.goto(`${served.address}#/assignment/id-generator`);
             await page.getByText(`Saved in this browser for ${student}`).waitFor();
         }
         await page.goto(`${served.address}#/assignment/id-generator`);

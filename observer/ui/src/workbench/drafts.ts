@@ -108,7 +108,7 @@ export class Drafts {
         this.retry();
     }
 
-    /** Gives the unnamed code to `owner`, whose name is about to be replaced. If storage fails, it stays unnamed. */
+    /** Gives the unnamed code to `owner`, who has finished entering a name. If storage fails, it stays unnamed. */
     claim(assignments: readonly Named[], owner: string): void {
         if (isSameStudent(owner, '')) return;
         this.retry();

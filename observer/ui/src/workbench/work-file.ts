@@ -48,6 +48,7 @@ function draftEntries(drafts: Drafts, assignment: Named, student: string): Noteb
 /** Returns the file's text, which is empty if there is no work. */
 export async function writeWork(session: Workspace, drafts: Drafts, allNames: boolean): Promise<string> {
     await session.notebookFile?.(''); // Reload the notebook to include entries from other tabs.
+    drafts.claim(session.assignments, session.student); // Unnamed code would go to whoever imports the file.
     const entries = session.assignments.flatMap((assignment) => draftEntries(drafts, assignment, session.student));
     const value = create(NotebookAskSchema, { asFile: true, allNames, drafts: entries });
     const answer = await session.ask({ case: 'notebook', value });
