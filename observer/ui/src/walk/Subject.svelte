@@ -1,19 +1,21 @@
-<!-- Outlines the current caption's subject in the picture that shares its parent element, and fades earlier replies. -->
+<!-- Dims the picture that shares its parent element, except for the current caption's subject. It also fades earlier
+     messages. -->
 <script lang="ts">
     import Numeral from './Numeral.svelte';
     import type { Bead } from './picture';
     import { isHidden } from './picture-reading';
-    import { outlineShapes, placeNumber, subjectMarks, type Bounds, type NumberPlace } from './subjects';
+    import { outlineShapes, placeNumber, subjectMarks, veilPath, type Bounds, type NumberPlace } from './subjects';
 
     interface Props {
         bead: Bead | undefined;
         fadedUntilNs: number;
+        dims: boolean; // If false, only the caption's number points at the subject.
         onbead: (n: number) => void;
     }
-    let { bead, fadedUntilNs, onbead }: Props = $props();
+    let { bead, fadedUntilNs, dims, onbead }: Props = $props();
 
     let layer = $state<HTMLElement>();
-    let outlines = $state.raw<Bounds[]>([]);
+    let veil = $state(''); // It outlives its caption, so that it can fade out.
     let place = $state.raw<NumberPlace>();
     let placedFor = '';
 
@@ -46,7 +48,8 @@
         const obstacles = (boxes.length > 0 ? obstacleKinds : [])
             .flatMap((kind) => [...frame.querySelectorAll(kind)])
             .filter((shape) => !shape.closest('.bead, .caption-subject'));
-        [outlines, place] = [boxes, placeNumber(boxes, obstacles.map(measure), width, height)];
+        place = placeNumber(boxes, obstacles.map(measure), width, height);
+        if (place) veil = veilPath(boxes, width, height);
     }
 
     function update(frame: Element): void {
@@ -78,13 +81,9 @@
 </script>
 
 <div class="caption-subject" class:found={place} aria-hidden="true" bind:this={layer}>
+    <svg class="veil" class:lowered={dims && bead?.at && place} width="100%" height="100%"><path d={veil} /></svg>
     {#if bead && place}
-        <svg width="100%" height="100%">
-            {#each outlines as { left, top, right, bottom }, i (i)}
-                <rect x={left} y={top} width={right - left} height={bottom - top} rx="8" />
-            {/each}
-            <Numeral {...place} {bead} {onbead} />
-        </svg>
+        <svg width="100%" height="100%"><Numeral {...place} {bead} {onbead} /></svg>
     {/if}
 </div>
 
@@ -95,9 +94,25 @@
         z-index: 1;
         pointer-events: none;
     }
-    rect {
-        fill: none;
-        stroke: var(--brass-g);
-        stroke-width: 2;
+    svg {
+        position: absolute;
+        inset: 0;
+    }
+    .veil {
+        opacity: 0;
+        will-change: opacity;
+    }
+    /* A caption that names no subject may be about much more than its event's node, so it dims nothing. */
+    .lowered {
+        opacity: 0.4;
+    }
+    path {
+        fill: var(--bg-1);
+        filter: blur(5px);
+    }
+    @media (prefers-reduced-motion: no-preference) {
+        .veil {
+            transition: opacity 0.25s;
+        }
     }
 </style>
