@@ -1,4 +1,4 @@
-<!-- Repeats the sentences that led up to a question. Where the column has no room for them, they are folded away. -->
+<!-- Repeats the sentences that led up to a question. They are folded away, because they can reveal its answer. -->
 <script lang="ts">
     import { unbroken } from '../model/format';
 
@@ -6,7 +6,7 @@
 </script>
 
 {#if sentences.length > 0}
-    <details class="recap" open={!matchMedia('(max-width: 700px), (max-height: 520px)').matches}>
+    <details class="recap">
         <summary>What happened so far</summary>
         <p>{unbroken(sentences.join(' '))}</p>
     </details>
