@@ -155,6 +155,7 @@
         !abandoned &&
             !isDown(recipient) &&
             !producerLink.broken &&
+            !(record?.ackedAt && record.broker && record.broker !== recipient) &&
             (write?.leader ?? (record?.ackedAt ? 0 : recipient)) === recipient,
     );
     const fetches = $derived(
