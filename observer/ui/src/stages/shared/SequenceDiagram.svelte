@@ -1,5 +1,5 @@
 <!-- Draws a column for each node, with time running downward. Each message or action has its own row, so labels never
-     collide. If the rows do not fit, the oldest ones scroll away. -->
+     collide. If the rows do not fit, the oldest ones scroll away. Each column ends in its node's current state. -->
 <script lang="ts">
     import { isDead } from '../../model/processes';
     import Disc from '../../walk/Disc.svelte';
@@ -22,10 +22,10 @@
     let { title, columns, rows, expectedRows, at, box, font }: Props = $props();
     const slot = $derived(box.w / Math.max(1, columns.length));
     const smallFont = $derived(Math.max(12, font * 0.92));
-    const headTop = $derived(box.y + font * 2.1);
     const hasDiscs = $derived(columns.every(({ name }) => name.length === 1));
-    const top = $derived(headTop + font * (hasDiscs ? 5.7 : 4.3));
-    const bottom = $derived(box.y + box.h);
+    const top = $derived(box.y + font * 3);
+    const footHeight = $derived(font * (hasDiscs ? 5.7 : 4.3));
+    const bottom = $derived(box.y + box.h - footHeight);
     const pitch = $derived(
         clamp(smallFont * 1.8, (bottom - top - 6) / Math.max(expectedRows, rows.length), font * 3.6),
     );
@@ -48,6 +48,15 @@
     }
 </script>
 
+<!-- A state goes just beyond the arrowhead. It is left out if it does not fit, because the lifeline's color shows it too. -->
+{#snippet newState(text: string, from: number, to: number, line: number)}
+    {@const width = textWidth(text, smallFont)}
+    {@const center = to + Math.sign(to - from) * (width / 2 + font * 0.5)}
+    {#if keepInside(center, width) === center}
+        <text class="tinted halo" x={center} y={line + smallFont * 0.35}>{text}</text>
+    {/if}
+{/snippet}
+
 <g class="sequence-diagram" font-size={smallFont} text-anchor="middle">
     <text class="strong" x={box.x + box.w / 2} y={box.y + font * 1.1} font-size={font * 1.05}>{title}</text>
     {#each columns as column (column.node)}
@@ -61,9 +70,10 @@
                 opacity="0.4"
             />
         {/each}
+        <text x={x(node)} y={top - font * 0.4}>{name}</text>
         <g style:color={tones[tone]} data-subject="node-{node} {subject ?? ''}">
             {#if hasDiscs}
-                {@const center = headTop + font * 1.35}
+                {@const center = bottom + font * 1.6}
                 <Disc x={x(node)} y={center} r={font * 1.15} {name} {life} />
                 {#if timer !== undefined}
                     <circle
@@ -78,18 +88,18 @@
             {:else}
                 {@const width = Math.min(slot - 2, font * 8)}
                 <rect
-                    class="column-head"
+                    class="column-foot"
                     class:dead={isDead(life)}
                     x={x(node) - width / 2}
-                    y={headTop}
+                    y={bottom}
                     {width}
-                    height={top - headTop}
+                    height={footHeight}
                     rx="6"
                 />
-                <text class="strong" x={x(node)} y={headTop + font * 1.2}>{name}</text>
+                <text class="strong" x={x(node)} y={bottom + font * 1.2}>{name}</text>
             {/if}
-            <text class="tinted" x={x(node)} y={top - font * 1.7}>{status[0]}</text>
-            <text x={x(node)} y={top - font * 0.55}>{status[1]}</text>
+            <text class="tinted" x={x(node)} y={bottom + footHeight - font * 1.7}>{status[0]}</text>
+            <text x={x(node)} y={bottom + footHeight - font * 0.55}>{status[1]}</text>
         </g>
     {/each}
     {#each groupBySubject(ordered.slice(scrolled)) as group, k (k)}<g data-subject={group[0]?.subject}>
@@ -118,8 +128,10 @@
                             lost={trip.lost}
                             color={tones[row.tone]}
                             sent={{ ...trip, label: row.label }}
+                            arrivedNs={0}
                         />
                         <text class="tinted" x={center} y={line - smallFont * 0.48}>{row.label}</text>
+                        {#if row.state && hasArrived(trip)}{@render newState(row.state, from, to, line)}{/if}
                     {:else}
                         {@const center = keepInside(x(row.node), width)}
                         <rect
@@ -150,13 +162,13 @@
         fill: none;
         stroke: currentColor;
     }
-    .column-head,
+    .column-foot,
     .action {
         fill: color-mix(in srgb, currentColor 10%, var(--bg-1));
         stroke: currentColor;
         stroke-width: 1.5;
     }
-    .column-head.dead {
+    .column-foot.dead {
         fill: var(--fault-bg);
         stroke: var(--fault);
         stroke-dasharray: 5 4;

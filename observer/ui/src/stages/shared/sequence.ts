@@ -15,7 +15,7 @@ export interface Column {
     node: number;
     name: string; // A single letter is drawn in a disc, and a longer name on a card.
     life: Life | undefined;
-    status: [string, string]; // Two lines about the node's current state.
+    status: [string, string]; // Two lines about the node's current state, which are drawn after the last row.
     tone: Tone;
     initialTone?: Tone; // The color of the lifeline above the first row.
     timer?: number; // The fraction of a timeout that remains.
@@ -26,6 +26,7 @@ interface Labeled {
     label: string;
     tone: Tone;
     recolors?: boolean; // The lifeline of the node, or of the recipient, takes this row's color from here on.
+    state?: string; // The recipient's new state, which is drawn where the message arrives.
     subject?: string;
 }
 
@@ -34,7 +35,7 @@ export type Row = Labeled & ({ trip: Trip } | { node: number; event: number });
 
 const eventOf = (row: Row): number => ('trip' in row ? row.trip.send : row.event);
 
-/** Groups consecutive rows that have the same subject, so that a caption draws one outline around them. */
+/** Groups consecutive rows that have the same subject, so that a caption highlights them together. */
 export function groupBySubject(rows: readonly Row[]): Row[][] {
     const starts = rows.flatMap((row, i) => (i === 0 || row.subject !== rows[i - 1]?.subject ? i : []));
     return starts.map((start, i) => rows.slice(start, starts[i + 1]));

@@ -1,4 +1,4 @@
-<!-- Draws what each node of a SWIM cluster believes, above the messages that led to those beliefs. -->
+<!-- Draws what each node of a SWIM cluster believes, below the messages that led to those beliefs. -->
 <script module lang="ts">
     export const parts = [
         // These parts choose the messages. By default, they are those that spread claims about the selected member.

@@ -83,7 +83,7 @@ function changeRows(change: StatusChange, label: ClaimLabel): Row[] {
         ];
     }
     const subject = statusLabels[rank] ?? '';
-    if (carrier) return [{ ...claimRow(carrier, change, label, subject), recolors: true }];
+    if (carrier) return [{ ...claimRow(carrier, change, label, subject), recolors: true, state: subject }];
     return [
         {
             ...note,

@@ -34,6 +34,7 @@
                 label: `write ${versionLabel(request.writes)}${isBlocked ? ' (blocked)' : ''}`,
                 tone: 'good',
                 recolors: leg.done > 0,
+                state: leg.done > 0 ? `has ${versionLabel(request.writes)}` : '',
             };
             return reply ? [sent, { trip: reply, label: 'ack', tone: 'good' }] : [sent];
         });
@@ -55,6 +56,7 @@
                 label: trip.isAck ? 'ack' : `write back ${versionLabel(writes)}`,
                 tone: 'good',
                 recolors: !trip.isAck,
+                state: trip.isAck ? '' : `has ${versionLabel(writes)}`,
                 subject: 'write-back',
             }));
         const result: Row = {
