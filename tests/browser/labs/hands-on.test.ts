@@ -30,6 +30,9 @@ it('runs the values of a slider on real processes, with the keyboard on a small 
     await page.setViewportSize(hand);
     for (const size of [5, 6]) {
         await slider.press('ArrowRight');
+        // The picture shows the new size at once, and no longer the outcome of the previous one.
+        await page.locator('.drawn', { hasText: new RegExp(`${size}\\s+requests`) }).waitFor();
+        expect(await page.locator('.told').count()).toBe(0);
         await slider.press('Enter');
         await response(page, new RegExp(`${size}\\srequests`));
         await page.locator('.drawn', { hasText: new RegExp(`${size}\\s+accepted`) }).waitFor();

@@ -67,6 +67,7 @@ export class Walker {
         this.lab && this.labState ? listScenes(this.lab, this.labState, this.session.recorded) : [],
     );
     followsAttempt = $state(false); // True while the picture shows an attempt that is still running.
+    preview = $state(''); // The slider's value, from when the reader moves it until an attempt is shown.
     private attemptAgeMs: number | undefined; // The time since the reader used the control. Show me clears it.
     private running = { sinceNs: 0, ns: 0 }; // When the running attempt began, and how long it has run.
     private newestKey = ''; // The key of the latest scene that the run has reached.
@@ -289,6 +290,7 @@ export class Walker {
             this.session.recorded && scene.exercise >= 0 && this.recordingAnswers[scene.exercise] === undefined;
         this.scene = scene;
         this.shot = undefined;
+        this.preview = '';
         this.sceneFinished = this.stopped = this.followsAttempt = false;
         // The optional step after the summary never advances automatically.
         this.autoAdvance = scene.beat <= (this.lab?.beats.length ?? 0);
@@ -316,6 +318,7 @@ export class Walker {
         const isStill = this.sceneDefinition?.shot?.still === true || this.prefersReducedMotion();
         if (!runningSinceNs || ns < attemptDelayNs || isStill) return;
         this.followsAttempt = true;
+        this.preview = '';
         this.phase = 'choosing';
         this.shot = undefined;
         this.at = runningSinceNs + ns - attemptDelayNs;
@@ -434,6 +437,7 @@ export class Walker {
 
     private play(shot: Shot, fromMs: number): void {
         this.shot = shot;
+        this.preview = '';
         this.stopped = false;
         this.holdProgress = this.timedCaption = this.denseMs = 0;
         this.slowdown = 1;
@@ -621,6 +625,15 @@ export class Walker {
     /* A hands-on step stays on the screen for a moment after the run has closed it or has been told to move on. */
     private get isLeavingStep(): boolean {
         return !this.scene?.handsOn?.open || (this.sceneFinished && this.scene.shown !== undefined);
+    }
+
+    /** Shows a value that has not been tried. The last attempt's outcome does not belong to it, so that disappears. */
+    previewAttempt(value: string): void {
+        const handsOn = this.scene?.handsOn;
+        if (!handsOn || handsOn.busy || this.isLeavingStep) return;
+        this.preview = value;
+        this.shot = undefined;
+        this.awaitAttempt(handsOn.openedNs);
     }
 
     /** Runs the hands-on step with the reader's value. */

@@ -8,9 +8,10 @@
         busy: boolean;
         closed: string; // Why the control cannot be used, or '' if it can.
         roleOf: (node: number) => string;
+        onpreview: (value: string) => void; // Called while the slider moves.
         onattempt: (value: string) => void;
     }
-    let { control, tried, busy, closed, roleOf, onattempt }: Props = $props();
+    let { control, tried, busy, closed, roleOf, onpreview, onattempt }: Props = $props();
 
     const id = $props.id();
     const { slider, text, choices } = $derived(control);
@@ -58,7 +59,7 @@
                 step={slider.step}
                 {value}
                 {disabled}
-                oninput={(event) => (edited = event.currentTarget.value)}
+                oninput={(event) => onpreview((edited = event.currentTarget.value))}
                 onchange={control.button ? undefined : submit}
             />
             <output

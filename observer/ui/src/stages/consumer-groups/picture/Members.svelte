@@ -28,12 +28,26 @@
         frame: Frame;
         show: ReadonlySet<string>;
         rewound?: boolean; // Shows the state before the rebalance that followed a crash.
+        plannedSize?: number; // A group size that the reader has chosen but not applied.
         nameOf: (node: number) => string;
         beads: readonly Bead[];
         onbead: (n: number) => void;
     }
 
-    let { state: s, last, at, names, cluster, frame, show, rewound = false, nameOf, beads, onbead }: Props = $props();
+    let {
+        state: s,
+        last,
+        at,
+        names,
+        cluster,
+        frame,
+        show,
+        rewound = false,
+        plannedSize = 0,
+        nameOf,
+        beads,
+        onbead,
+    }: Props = $props();
     const PULSE_NS = 110e6;
     // A consumer is shown as silent after this fraction of the session timeout without a heartbeat.
     const LONG_SILENCE = 0.3;
@@ -85,14 +99,17 @@
             .map(({ client }) => ({ client, node: findConsumerNode(s, client) }))
             .sort((a, b) => (a.node || 1e6) - (b.node || 1e6)),
     );
-    const memberPitch = $derived((height - top - 22) / Math.max(3, memberSlots.length));
+    const memberPitch = $derived((height - top - 22) / Math.max(3, memberSlots.length, plannedSize));
     const radius = $derived(clamp(13, memberPitch * 0.25, small ? 20 : 32));
+    function slotY(i: number): number {
+        const row = Math.max(memberSlots.length, plannedSize) <= rows.length ? rows[i] : undefined;
+        return row ? row.y + row.height / 2 : top + 14 + (i + 0.45) * memberPitch;
+    }
     const consumers = $derived(
         memberSlots.flatMap((slot, i) => {
             const reader = group?.members.find((r) => r.client === slot.client);
             if (!reader || !isDrawn(reader)) return [];
-            const row = memberSlots.length <= rows.length ? rows[i] : undefined;
-            const y = row ? row.y + row.height / 2 : top + 14 + (i + 0.45) * memberPitch;
+            const y = slotY(i);
             const owns = s.partitions.flatMap((p, k) =>
                 ownershipHistory(s, names[0] ?? '', p.index).some(
                     (t, n, all) =>
@@ -251,6 +268,15 @@
             >
         {/if}
     {/if}
+    {#each { length: plannedSize }, i (i)}
+        {#if i >= memberSlots.length}<Disc
+                x={column}
+                y={slotY(i)}
+                r={radius}
+                name={nameOf(i + 1)}
+                life="starting"
+            />{/if}
+    {/each}
     {#each consumers as consumer (consumer.client)}
         {@const { y, life, reader } = consumer}
         {@const note = consumerStatus(consumer)}

@@ -133,6 +133,7 @@
         {at}
         last={lastState}
         {show}
+        plannedSize={Number(attempt?.preview ?? 0)}
         rewound={asking && show.has('takeover')}
         names={names.slice(0, show.has('both-groups') ? 2 : 1)}
     />

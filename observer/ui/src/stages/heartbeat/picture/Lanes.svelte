@@ -77,6 +77,7 @@
     // A monitor that is killed or paused observes nothing, so its lanes end where it stopped.
     const monitorFault = $derived(sandbox ? processLabel(cluster?.processes[monitor]) : '');
     const observedUntil = $derived(monitorFault ? Math.min(at, cluster?.processes[monitor]?.since ?? at) : at);
+    const chosenTimeout = $derived(attempt?.preview ? Number(attempt.preview) * 1e6 : undefined);
     const textWidth = (text: string): number => text.length * font * 0.5;
     const capitalize = (text: string): string =>
         /^n\d/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
@@ -86,8 +87,8 @@
         if (monitorFault) return `Monitor, ${monitorFault}`;
         if (show.has('both-detectors'))
             return kind === 0 ? `Fixed timeout of ${formatDuration(timeout)}` : `Phi accrual with threshold ${phi}`;
-        if (attempt?.value === '' && !sandbox) return 'Your monitor';
-        if (show.has('own-monitor')) return `Your monitor, ${formatDuration(timeout)} timeout`;
+        if (attempt?.value === '' && !sandbox && !attempt.preview) return 'Second monitor';
+        if (show.has('own-monitor')) return `Second monitor, ${formatDuration(chosenTimeout ?? timeout)} timeout`;
         if (show.has('choice'))
             return timeout < rulesOf(s, monitor).timeout
                 ? 'Short timeout: faster recovery'
@@ -108,7 +109,8 @@
     function buildLane(row: Row) {
         const belief = s.beliefs[row.watcher]?.[row.peer];
         const truth = s.truth[row.peer];
-        const { interval, timeout } = rulesOf(s, row.watcher);
+        const { interval, timeout: testedTimeout } = rulesOf(s, row.watcher);
+        const timeout = chosenTimeout ?? testedTimeout;
         const dead = isDead(truth?.life);
         const earlier = asking ? undefined : earlierCrashPeriod(isRule ? s : last.state, show, row, sharedPeriod);
         const pinned = sandbox && !monitorFault ? pinnedPeriod(belief, timeout, sharedPeriod) : undefined;
@@ -148,7 +150,7 @@
             gap?.from ??
             suspicions.at(-1)?.lastBeat ??
             pause?.from ??
-            (show.has('timers') || overdue ? belief?.heardAt : undefined);
+            (show.has('timers') || overdue || chosenTimeout ? belief?.heardAt : undefined);
         const since = truth?.since ?? 0;
         const showsCrash = show.has('detection') && dead && (!sandbox || inView({ from: since, to: since }));
         // The account of the learner's own fault has its own measurement, which starts at the command.

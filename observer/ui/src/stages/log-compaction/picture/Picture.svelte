@@ -90,7 +90,7 @@
     // The walkthrough's hands-on step, in which the reader chooses a start offset.
     const attempt = $derived(sandbox ? undefined : anyAttempt);
     const s = $derived(attempt?.value ? withReadsSince(state, attempt.fromNs) : state);
-    const startOffset = $derived(Number(attempt?.value ?? 0));
+    const startOffset = $derived(Number(attempt?.preview ?? attempt?.value ?? 0));
     const attemptStartNs = $derived(latestAttemptStart({ attempt: anyAttempt, sandbox }));
     const ONE_RECORD_BYTES = 100; // A segment size so small that each segment holds only one batch.
     const frame = $derived({ ...scaledFrame(width, height), ...(sandbox && { scale: 1, width, height }) });

@@ -23,9 +23,10 @@
         scale: Scale;
         at: number;
         show: ReadonlySet<string>;
+        planned?: number; // The size of a burst that the reader has chosen but not sent.
         stopped?: string; // Why the limiter is not running, such as "paused".
     }
-    let { track, burst, flow, scale, at, show, stopped = '' }: Props = $props();
+    let { track, burst, flow, scale, at, show, planned = 0, stopped = '' }: Props = $props();
 
     // These are fractions of a request's animation. The request reaches the limiter at 0.65, takes a token, and leaves
     // at 0.8.
@@ -45,7 +46,7 @@
     const turn = $derived(decisionProgress(requests, since, at));
     const [index, phase] = $derived([Math.floor(turn), turn % 1]);
     const current = $derived(phase > 0.01 ? requests[index] : undefined);
-    const burstSize = $derived(burst && !idle ? burst.to - burst.from : 0);
+    const burstSize = $derived(burst && !idle ? burst.to - burst.from : planned);
     const lined = $derived(Math.max(0, burstSize - index));
     // Shrink the waiting requests if the whole burst would not otherwise fit on the wire.
     const shrink = $derived(Math.min(1, (inlet.x - client.x - client.w - r * 2) / (Math.max(1, burstSize) * r * 2.25)));

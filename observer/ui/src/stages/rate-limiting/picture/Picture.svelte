@@ -188,7 +188,15 @@
     {#if show.has('sandbox')}<Sandbox state={s} {at} {width} {height} {attempt} {sandbox} {cluster} {beads} {onbead} />
     {:else if show.has('recent')}<Recent state={s} {at} {width} {height} {nameOf} />
     {:else}
-        {#if only && hasFlow}<Flow track={only} {burst} {flow} {scale} {at} {show} />{/if}
+        {#if only && hasFlow}<Flow
+                track={only}
+                {burst}
+                {flow}
+                {scale}
+                {at}
+                {show}
+                planned={Number(attempt?.preview ?? 0)}
+            />{/if}
         {#if header && burst && rows[0]}
             <Sent
                 track={rows[0].track}
