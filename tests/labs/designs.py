@@ -138,6 +138,21 @@ class Learner(OnNewMachine):
         self.assertLess(10 * failed, repaired)
         self.assertRegex(after, r"Before: \d+\s+#+\|#.*\s+Now: \d+\s+[#.]+\|\.")
 
+    def test_different_failures_of_a_requirement_get_different_headlines(self):
+        for lab, settings, headline in (
+            ("two-phase-commit", "guess=abort timeout_ms=1200", "the payment was lost"),
+            ("two-phase-commit", "guess=commit timeout_ms=1200", "money that nobody paid"),
+            ("two-phase-commit", "guess=none timeout_ms=1200", "stayed locked"),
+            ("circuit-breaker", "timeout=500 bulkhead=6", "slow purchase timed out"),
+            ("circuit-breaker", "timeout=800 bulkhead=1", "bulkhead rejected"),
+            ("attention", "x=4 y=-2 window=5", "window is too short"),
+            ("attention", "x=2 y=0 window=6", "carries too little"),
+        ):
+            with self.subTest(lab=lab, settings=settings):
+                flags = [f"--set={setting}" for setting in settings.split()]
+                tested = orrery("task", f"{lab}/design", "--headless", "--json", "--variant=1", *flags)
+                self.assertIn(headline, json.loads(tested.stdout)["headline"])
+
     def test_a_lab_that_was_completed_in_version_1_4_stays_complete(self):
         # The notebook has every answer, puzzle and experiment of that version's labs. Never regenerate it.
         stored = (LABS.parent / "tests/labs/complete-in-1.4.notebook").read_text().splitlines()

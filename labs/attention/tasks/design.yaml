@@ -61,6 +61,8 @@ task:
       - a_score=$($x * $a_x + $y * $a_y - 100 * ($a_at + $window < 9))
       - b_score=$($x * $b_x + $y * $b_y - 100 * ($b_at + $window < 9))
       - c_score=$($x * $c_x + $y * $c_y - 100 * ($c_at + $window < 9))
+      - sees_a=$($a_at + $window >= 9)
+      - sees_b=$($b_at + $window >= 9)
       - a_lead=$($a_score - max(0, max($b_score, $c_score)))
       - b_lead=$($b_score - max(0, max($a_score, $c_score)))
       - least_lead=$(($a_needs > 50) + ($a_needs > 70))
@@ -89,14 +91,32 @@ task:
   workload:
     - do: do n1 attend $window $x $y $keys
       until: [{event: attention.Attended, as: result}]
+  # A word can lose its weight to the window or to the query, so its requirement has one version for each.
   conditions:
-    - text: “$a” gets at least $a_needs% of the attention
+    - if: not $sees_a
+      text: “$a” gets at least $a_needs% of the attention
+      check: "{result.weights.$($a_at - 1)} >= $($a_needs / 100)"
+      rule: 0
+      found: The word’s weight is {result.weights.$($a_at - 1) as percent}.
+      headline: The window is too short to include “$a”.
+      hint: No query can reach a word outside the window. Count back from the last word, which is part of the window too.
+      taught_by: step 6
+      evidence:
+        - {kind: picture, title: The last word’s attention, to: result, show: [manual-head]}
+        - kind: chart
+          title: The weight of “$a”
+          bars: [{label: Weight, value: "{result.weights.$($a_at - 1) as percent}"}]
+          limit: $($a_needs / 100)
+          at_least: true
+          limit_label: At least $a_needs%
+    - if: $sees_a
+      text: “$a” gets at least $a_needs% of the attention
       check: "{result.weights.$($a_at - 1)} >= $($a_needs / 100)"
       rule: $a_lead >= $least_lead
       borderline: $a_lead >= $least_lead and $a_lead < $least_lead + 3
       found: The word’s weight is {result.weights.$($a_at - 1) as percent}.
       headline: The output carries too little of “$a”.
-      hint: Is “$a” in the window, and which word competes with it? A negative entry in the query penalizes a feature, and a longer query widens every gap.
+      hint: Which word competes with “$a”? A negative entry in the query penalizes a feature, and a longer query widens every gap.
       taught_by: step 3
       evidence:
         - {kind: picture, title: The vectors, note: "x: $x_means, y: $y_means", to: result, show: [manual-head, plane]}
@@ -107,14 +127,29 @@ task:
           limit: $($a_needs / 100)
           at_least: true
           limit_label: At least $a_needs%
-    - if: $b_needs > 0
+    - if: $b_needs > 0 and not $sees_b
+      text: “$b” gets at least $b_needs% of the attention
+      check: "{result.weights.$($b_at - 1)} >= $($b_needs / 100)"
+      rule: 0
+      found: The word’s weight is {result.weights.$($b_at - 1) as percent}.
+      headline: The window is too short to include “$b”.
+      hint: No query can reach a word outside the window. Count back from the last word, which is part of the window too.
+      taught_by: step 6
+      evidence:
+        - kind: chart
+          title: The weight of “$b”
+          bars: [{label: Weight, value: "{result.weights.$($b_at - 1) as percent}"}]
+          limit: $($b_needs / 100)
+          at_least: true
+          limit_label: At least $b_needs%
+    - if: $b_needs > 0 and $sees_b
       text: “$b” gets at least $b_needs% of the attention
       check: "{result.weights.$($b_at - 1)} >= $($b_needs / 100)"
       rule: $b_lead + $least_lead >= 0
       borderline: $b_lead + $least_lead >= 0 and $b_lead + $least_lead < 3
       found: The word’s weight is {result.weights.$($b_at - 1) as percent}.
       headline: The output carries too little of “$b”.
-      hint: Two words share the attention only if both are in the window and their dot products are close. Express both dot products using x and y.
+      hint: Two words share the attention only if their dot products are close. Express both dot products using x and y.
       taught_by: step 4
       evidence:
         - kind: chart

@@ -55,7 +55,7 @@ task:
       - best_cooldown=$(max(1000, 1000 * $rest - $best_timeout + 100))
     facts:
       - The frontend has **$pool threads**, and page views need up to **$views** of them. A bulkhead limits the threads for purchases.
-      - "About **ten purchases** arrive per second. Each takes **$usual ms**, but the first one of the day takes **$slow ms**."
+      - "About **ten purchases** arrive per second, up to **150 ms** apart. Each takes **$usual ms**, but the first one of the day takes **$slow ms**."
       - After each cooldown, a breaker allows three trial calls and waits for their results.
       - The outage ends at the worst moment for your design.
     worked_solution:
@@ -96,16 +96,29 @@ task:
       within_ms: 20000
       readings: [{as: failed_views, measure: count event='breaker.Ended kind=look outcome!=answered', from: began}]
     - wait_ms: 1200
+  # The first requirement has one version for each setting that can break it.
   conditions:
-    - text: Every purchase before the outage succeeds
+    - if: $timeout <= $slow
+      text: Every purchase before the outage succeeds
       check: "{refused} = 0"
-      rule: $timeout > $slow and $bulkhead > $busy
+      rule: 0
+      found: No purchase failed.
+      failed: "{refused|purchase|purchases} failed."
+      headline: A slow purchase timed out while the database was healthy.
+      hint: The timeout must outlast the slowest healthy call.
+      taught_by: step 5
+      evidence:
+        - {kind: picture, title: The store during an outage, from: began, show: [incident]}
+    - if: $timeout > $slow
+      text: Every purchase before the outage succeeds
+      check: "{refused} = 0"
+      rule: $bulkhead > $busy
       borderline: $bulkhead = $busy or $bulkhead = $busy + 1
       found: No purchase failed.
       failed: "{refused|purchase|purchases} failed."
-      headline: Your protection turned away healthy purchases.
-      hint: The timeout must outlast a slow call. The bulkhead needs room for all the purchases that arrive while one is running.
-      taught_by: step 5
+      headline: The bulkhead rejected purchases while the database was healthy.
+      hint: The bulkhead needs room for all the purchases that arrive while one is running.
+      taught_by: experiment contain
       evidence:
         - {kind: picture, title: The store during an outage, from: began, show: [incident]}
     - text: No page view fails
@@ -140,7 +153,7 @@ task:
       check: "{retried - resumed} <= $recovery s"
       found: The first purchase arrived after {retried - resumed}.
       headline: Purchases were still rejected after the database had recovered.
-      hint: An open breaker cannot notice a recovery until its cooldown ends.
+      hint: An open breaker cannot notice a recovery until its cooldown ends and the next purchase arrives.
       taught_by: step 4
       evidence:
         - {kind: chart, title: Recovery, bars: [{label: Delay, value: "{retried - resumed}"}], limit: $(1000 * $recovery), limit_label: "Limit: $recovery s"}

@@ -41,6 +41,7 @@ task:
     facts:
       - There are **16 nodes**, and a round lasts **100 ms**. The source crashes after round 2.
       - In each round, an informed node sends the update to as many peers as the fanout, until its messages run out.
+      - Peers are chosen at random, so most late messages are duplicates, and the last node can take several extra rounds.
       - {if: $loss > 0, say: "The network loses **$loss%** of all messages."}
       - With anti-entropy, each node starts about one comparison per interval.
       - The test has five random runs, and shows the first that fails.
@@ -91,6 +92,8 @@ task:
       wait_ms: $(100 * $catch_up)
       readings: [{as: caught_up, measure: count event='gossip.Heard node=9 origin=2'}]
     - if: $outage > 0
+      do: link n9 all --no-cut
+      until: [{event: operator, as: second_deadline}]
       wait_ms: 1000
       readings: [{as: repaired, measure: first event='gossip.Heard node=9 origin=2', from: back}]
   conditions:
@@ -111,6 +114,7 @@ task:
       hint: A node gossips for (messages ÷ fanout) rounds. Either the gossip must outlast the outage, or anti-entropy must repair the gap.
       taught_by: puzzle anti-entropy
       evidence:
+        - {kind: picture, title: At the deadline, note: of the update that one node missed while it was offline, from: offline, to: second_deadline, show: [newest, stale]}
         - kind: strip
           title: The offline node
           note: during a later update

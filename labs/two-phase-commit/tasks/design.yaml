@@ -57,6 +57,8 @@ task:
       - in_time=$(($blocks and $restart < $lock_ms) or (not $blocks and min($timeout_ms, $restart) < $lock_ms))
       # Asking Raft proposes an abort, so it must wait until the coordinator's own timeout has expired.
       - inquiry_ms=$(50 + ($decision_log = raft) * $timeout_ms)
+      - loses_money=$($guesses and $guess = abort and $after_commit = commit)
+      - creates_money=$($guesses and $guess = commit and $after_abort = abort)
       - rest_ms=$($restart - $guesses * $timeout_ms)
     facts:
       - Voting takes one round trip of **$trip ms**. A crashed coordinator restarts after **$restart ms**.
@@ -135,14 +137,31 @@ task:
       readings:
         - {as: wrong_commits, measure: count event='twopc.Finished outcome=COMMITTED', from: abort_began}
         - {as: abort_lock, measure: between a=abort_began b=abort_done}
+  # A wrong guess and a long wait break the same requirement, so it has one version for each failure.
   conditions:
-    - text: If the coordinator crashes after COMMIT, both databases $after_commit within $lock_ms ms
+    - if: $loses_money
+      text: If the coordinator crashes after COMMIT, both databases $after_commit within $lock_ms ms
       check: "{commits} >= $(2 * ($after_commit = commit)) and {commit_lock} <= $lock_ms"
-      rule: $in_time and not ($guesses and $guess = abort and $after_commit = commit)
+      rule: 0
+      found: "They finished after {commit_lock as count} ms, and {commits} of 2 committed."
+      headline: Amy’s database committed, but Joe’s aborted, so the payment was lost.
+      hint: Joe’s database knows only its own vote, so both crashes look the same to it. No guess is right for both.
+      taught_by: puzzle guess
+      evidence:
+        - {kind: picture, title: Crash after COMMIT, from: commit_began, to: commit_outage, show: [total]}
+        - kind: chart
+          title: After COMMIT
+          bars: [{label: Locked, value: "{commit_lock as count} ms"}]
+          limit: $lock_ms
+          limit_label: "Limit: $lock_ms ms"
+    - if: not $loses_money
+      text: If the coordinator crashes after COMMIT, both databases $after_commit within $lock_ms ms
+      check: "{commits} >= $(2 * ($after_commit = commit)) and {commit_lock} <= $lock_ms"
+      rule: $in_time
       borderline: $decision_log = raft and $timeout_ms > $restart
       found: "They finished after {commit_lock as count} ms, and {commits} of 2 committed."
-      headline: Amy’s database committed, but Joe’s did not find out in time.
-      hint: Aborting is only a guess, and asking needs a running node that knows the decision. Which node could that be?
+      headline: After the crash, Joe’s account stayed locked for too long.
+      hint: A database in doubt keeps its locks until it guesses, or until a running node tells it the decision. Which node could that be?
       taught_by: puzzle blocked
       evidence:
         - {kind: picture, title: Crash after COMMIT, from: commit_began, to: commit_outage, show: [total]}
@@ -151,14 +170,30 @@ task:
           bars: [{label: Locked, value: "{commit_lock as count} ms"}]
           limit: $lock_ms
           limit_label: "Limit: $lock_ms ms"
-    - text: If it crashes after a no vote, both databases $after_abort within $lock_ms ms
+    - if: $creates_money
+      text: If it crashes after a no vote, both databases $after_abort within $lock_ms ms
       check: "{wrong_commits} <= $($after_abort != abort) and {abort_lock} <= $lock_ms"
-      rule: $in_time and not ($guesses and $guess = commit and $after_abort = abort)
-      borderline: $decision_log = raft and $timeout_ms > $restart
+      rule: 0
       found: "They finished after {abort_lock as count} ms, and {wrong_commits} of 2 committed."
-      headline: Amy’s database voted no, but Joe’s did not find out in time.
+      headline: Amy’s database aborted, but Joe’s committed, so Joe got money that nobody paid.
       hint: Joe’s database knows only its own vote, so both crashes look the same to it. No guess is right for both.
       taught_by: puzzle guess
+      evidence:
+        - {kind: picture, title: Crash after a no vote, from: abort_began, to: abort_outage, show: [total]}
+        - kind: chart
+          title: After a no vote
+          bars: [{label: Locked, value: "{abort_lock as count} ms"}]
+          limit: $lock_ms
+          limit_label: "Limit: $lock_ms ms"
+    - if: not $creates_money
+      text: If it crashes after a no vote, both databases $after_abort within $lock_ms ms
+      check: "{wrong_commits} <= $($after_abort != abort) and {abort_lock} <= $lock_ms"
+      rule: $in_time
+      borderline: $decision_log = raft and $timeout_ms > $restart
+      found: "They finished after {abort_lock as count} ms, and {wrong_commits} of 2 committed."
+      headline: After the no vote, Joe’s account stayed locked for too long.
+      hint: A database in doubt keeps its locks until it guesses, or until a running node tells it the decision. Which node could that be?
+      taught_by: puzzle blocked
       evidence:
         - {kind: picture, title: Crash after a no vote, from: abort_began, to: abort_outage, show: [total]}
         - kind: chart

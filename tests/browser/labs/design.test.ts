@@ -54,13 +54,10 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
     await visitLive(page, second.address, '#/');
     await page.getByRole('link', { name: 'Continue: Design' }).click();
     await verdict(page, 'Lost heartbeats made');
-    const [timeline] = await Promise.all([
-        page.context().waitForEvent('page'),
-        page.getByRole('link', { name: 'Timeline' }).click(),
-    ]);
-    await timeline.getByRole('main', { name: 'Stage' }).waitFor();
-    await timeline.getByText('behind live').first().waitFor();
-    await timeline.close();
+    await page.getByRole('link', { name: 'Timeline' }).click();
+    await page.getByText('This is the cluster at').waitFor();
+    await page.goBack();
+    await verdict(page, 'Lost heartbeats made');
     await page.getByRole('slider', { name: 'Timeout' }).press('ArrowRight');
     await page.getByRole('row', { name: /Test 1.*750 ms/ }).waitFor();
     await page.keyboard.press('ArrowRight');
@@ -129,6 +126,22 @@ it.runIf(site)('keeps a forfeit on the static site, and clears the verdicts of a
     await page.reload();
     await page.getByRole('figure', { name: 'Write, then read' }).getByText('stale read').waitFor();
     await page.getByText('This situation no longer counts').waitFor();
+    expect(complaints).toEqual([]);
+});
+
+it('draws settings before their test, and then the requirement that failed', async () => {
+    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const observer = await startObserver([]);
+    onTestFinished(observer.end);
+    await visitLive(page, observer.address, '#/task/attention/design');
+    await page.getByRole('spinbutton', { name: 'Query x' }).fill('4');
+    await page.locator('svg text', { hasText: '4×2 + 0×0 = ?' }).waitFor();
+
+    await go(page, '#/task/gossip/design');
+    await chooseDesign(page, ['fanout=4', 'messages=12', 'sync_ms=0']);
+    await button(page, 'Test my design').click();
+    await verdict(page, 'stayed stale');
+    await page.getByRole('figure', { name: 'At the deadline' }).locator('svg', { hasText: '1 stale' }).waitFor();
     expect(complaints).toEqual([]);
 });
 

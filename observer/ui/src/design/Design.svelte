@@ -27,6 +27,9 @@
     });
     onMount(() => place.visit({ id: `task:${name}` }, !review));
 
+    let outcome = $state<HTMLElement>();
+    const revealHeadline = (): void => outcome?.querySelector('header')?.scrollIntoView({ block: 'nearest' });
+
     // The button that led to a new situation is gone, so the keyboard continues at the statement.
     let statement = $state<HTMLElement>();
     let announced = 0;
@@ -46,8 +49,8 @@
             <Statement {problem} state={current} />
             {#if !isStacked.current}<EarlierTests state={current} />{/if}
         </section>
-        <Settings {problem} state={current} />
-        <section class="design-outcome" aria-label="Test">
+        <Settings {problem} state={current} ontest={revealHeadline} />
+        <section class="design-outcome" aria-label="Test" bind:this={outcome}>
             <Outcome {problem} state={current} />
             {#if isStacked.current}<EarlierTests state={current} />{/if}
         </section>

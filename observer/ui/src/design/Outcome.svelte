@@ -8,9 +8,13 @@
 
     let { problem, state }: { problem: Problem; state: DesignState } = $props();
 
-    const event = $derived(Number(state.result?.failingEvent) || 1);
     // A shared run keeps going, so the timeline has to stop before the test scrolls out of view.
-    const at = $derived(Math.max(0, ...state.evidence.map(({ toNs }) => toNs)) / 1e9);
+    const at = $derived.by(() => {
+        const blamed = state.evidence.filter(
+            ({ requirement, measured }) => measured && requirement === problem.firstUnmet,
+        );
+        return Math.max(0, ...(blamed.length > 0 ? blamed : state.evidence).map(({ toNs }) => toNs)) / 1e9;
+    });
     const headline = $derived.by(() => {
         if (problem.refusal) return problem.refusal;
         if (!state.tested) return state.lab?.task?.goal;
@@ -23,9 +27,8 @@
     <p role="status" class:unmet={problem.hasFailed || problem.refusal}>{headline}</p>
     {#if state.link}<a
             class="b"
-            target="_blank"
-            title="Open this test’s events in a new tab"
-            href={routeText({ page: 'link', link: state.link, event, at })}>Timeline</a
+            title="Show this test’s messages on a timeline"
+            href={routeText({ page: 'link', link: state.link, at })}>Timeline</a
         >{/if}
     {#if state.tested}
         <button class="b" type="button" onclick={() => (problem.isPlaying ? problem.skip() : problem.play())}>
@@ -45,6 +48,7 @@
         align-items: center;
         min-height: 50px;
         padding: 5px 0;
+        scroll-margin-bottom: 60px; /* The verdict may need more lines than the text that it replaces. */
     }
     header p {
         flex: 1 1 300px;

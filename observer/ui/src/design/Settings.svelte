@@ -5,7 +5,7 @@
     import type { TaskDial } from '../wire/gen/task_pb';
     import { Action, type Problem } from './problem.svelte';
 
-    let { problem, state }: { problem: Problem; state: DesignState } = $props();
+    let { problem, state, ontest }: { problem: Problem; state: DesignState; ontest: () => void } = $props();
 
     const maxButtons = 7;
     const canSubmit = $derived(problem.isEdited || !state.tested || problem.awaitsSubmission);
@@ -19,6 +19,7 @@
 
     function change({ currentTarget: form }: { currentTarget: HTMLFormElement }): void {
         const wrong = problem.dials.find(({ name }) => form.querySelector(`[name="${name}"]:invalid`));
+        if (state.tested) ontest();
         if (!wrong) return problem.commit();
         problem.refuse(`${wrong.title} must be between ${wrong.min} and ${wrong.max}, in steps of ${wrong.step || 1}.`);
     }
@@ -27,6 +28,7 @@
         event.preventDefault();
         // On a phone, the result appears below the form.
         event.currentTarget.scrollIntoView();
+        ontest();
         if (!event.currentTarget.checkValidity()) change(event);
         else if (canSubmit) problem.act(Action.TEST);
     }

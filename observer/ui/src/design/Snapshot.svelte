@@ -10,8 +10,9 @@
         stage: Stage;
         history: History;
         lab: Lab | undefined;
+        untested: Readonly<Record<string, string>> | undefined;
     }
-    let { data, panel, share, width, height, stage, history, lab }: Props = $props();
+    let { data, panel, share, width, height, stage, history, lab, untested }: Props = $props();
 
     const narrowest = 345; // The pictures are laid out for a phone at the least.
     const at = $derived(playheadOf(data, share));
@@ -32,6 +33,7 @@
         show={new Set(parts)}
         cluster={panel.live || panel.show.length === 0 ? history.cluster.at(at) : undefined}
         evidence={{ fromNs: data.fromNs, limit: panel.limit, limitLabel: panel.limitLabel }}
+        {untested}
         beads={[]}
         ruler={undefined}
         asking={false}

@@ -33,6 +33,12 @@ export class Problem {
     /** Whether the verdict on the screen belongs to the settings on the screen. */
     readonly isDecided = $derived(!!this.state?.tested && !this.isEdited && !this.isPlaying);
     readonly hasFailed = $derived(this.isDecided && !this.state?.result?.attempt?.passed);
+    /** The requirement that the headline is about, or -1. */
+    readonly firstUnmet = $derived(
+        this.hasFailed
+            ? (this.state?.result?.conditions.findIndex(({ result }) => result === CheckResult.CHECK_REFUTED) ?? -1)
+            : -1,
+    );
 
     constructor(
         private readonly session: Session,
@@ -48,7 +54,11 @@ export class Problem {
 
     /** The share of a panel that has been drawn. The panels play one after another, and bars take the least time. */
     shareOf(panel: number): number {
-        const weights = (this.state?.evidence ?? []).map((data) => (data.panel?.bars.length ? 1 : 5));
+        const evidence = this.state?.evidence ?? [];
+        // A picture that shares its title with an earlier one stays hidden during the playback.
+        const isHidden = (i: number): boolean =>
+            evidence.findIndex(({ panel }) => panel?.title === evidence[i]?.panel?.title) < i;
+        const weights = evidence.map((data, i) => (data.panel?.bars.length || isHidden(i) ? 1 : 5));
         const sum = (some: number[]): number => some.reduce((a, b) => a + b, 0);
         const elapsed = this.played * sum(weights) - sum(weights.slice(0, panel));
         return Math.max(0, Math.min(1, elapsed / (weights[panel] ?? 1)));

@@ -14,7 +14,13 @@
 
     function draw(s: Sketch): void {
         const [net] = Object.values(props.state.nets);
-        if (net?.manualHead) (s.has('plane') ? drawPlane : drawWeights)(s, net.words, net.manualHead);
+        if (!net?.manualHead) return;
+        const { x, y, window } = props.untested ?? {};
+        // Settings that have not been tested have no dot products and no weights.
+        const head = props.untested
+            ? { ...net.manualHead, query: [Number(x) || 0, Number(y) || 0], window: Number(window) || 0, products: [] }
+            : net.manualHead;
+        (s.has('plane') ? drawPlane : drawWeights)(s, net.words, head);
     }
 </script>
 

@@ -17,7 +17,7 @@ import type { Box, Sketch, Tone } from '../../shared/sketch/sketch';
 interface Token {
     word: string;
     key: number[];
-    product: number;
+    product: number | undefined; // Undefined until the query has been tested.
     weight: number;
     isInWindow: boolean;
     tone: Tone;
@@ -35,7 +35,7 @@ function tokensOf(words: readonly string[], head: Attended): Token[] {
         const key = head.keys.slice(2 * i, 2 * i + 2);
         const tone = key.some(Boolean) ? (keyTones[colored++] ?? 'ink') : 'soft';
         const isInWindow = i >= head.weights.length - head.window;
-        return { word: words[i] ?? '', key, product: head.products[i] ?? 0, weight, isInWindow, tone };
+        return { word: words[i] ?? '', key, product: head.products[i], weight, isInWindow, tone };
     });
 }
 
@@ -61,7 +61,9 @@ export function drawPlane(s: Sketch, words: readonly string[], head: Attended): 
             { tone: 'blue', stroke: 0.7 },
         );
         s.arrow(origin, pointOf(head.query), { tone: 'blue', stroke: 4 });
-        for (const { key, product, tone } of tokens.filter(({ isInWindow }) => isInWindow)) {
+    }
+    if (length > 0 && head.products.length > 0) {
+        for (const { key, product = 0, tone } of tokens.filter(({ isInWindow }) => isInWindow)) {
             const projection = pointOf(head.query, product / length ** 2);
             s.line([pointOf(key), projection], { tone, dashed: true, stroke: 1 });
             s.circle(projection, 4, { tone, fill: 1 });
@@ -105,9 +107,11 @@ export function drawWeights(s: Sketch, words: readonly string[], head: Attended)
     tokens.forEach(({ word, key, product, weight, isInWindow, tone }, i) => {
         const { y } = center(sliceRows(table, i / tokens.length, (i + 1) / tokens.length));
         s.text(table.x + 0.5 * f, y, word, { align: 'start', tone, bold: key.some(Boolean) });
-        if (!isInWindow) return s.text(scoreX, y, 'outside the window', { align: 'start' });
+        if (!isInWindow)
+            return s.text(scoreX, y, 'outside the window', { align: 'start', tone, bold: key.some(Boolean) });
         const terms = key.map((entry, k) => `${formatFactor(head.query[k] ?? 0)}×${formatFactor(entry)}`);
         const sum = showsTerms && key.some(Boolean) ? `${terms.join(' + ')} = ` : '';
+        if (product === undefined) return s.text(productX, y, `${sum}?`, { align: 'end', tone });
         s.text(productX, y, sum + formatNumber(product), { align: 'end', tone });
         const score = product / Math.SQRT2;
         s.text(scoreX, y, formatNumber(score), { align: 'end', tone });
@@ -116,5 +120,5 @@ export function drawWeights(s: Sketch, words: readonly string[], head: Attended)
         s.rect(bar, { tone, fill: 1, stroke: 0 });
         s.text(right(bar) + 0.3 * f, y, formatPercent(weight), { align: 'start', tone });
     });
-    drawOutput(s, tokens, inset(s.area, s.area.height - 1.8 * f, 0, 0));
+    if (head.products.length > 0) drawOutput(s, tokens, inset(s.area, s.area.height - 1.8 * f, 0, 0));
 }

@@ -23,8 +23,8 @@
     const props: PictureProps<Logged<Chains>> = $props();
     const { state: run, at, width, height } = $derived(props);
 
-    const rows = { views: 0, rejected: 1, breaker: 2, calls: 3, database: 4 };
-    const rowNames = ['page views', 'rejections', 'breaker', 'DB calls', 'database'];
+    const rows = { views: 0, failures: 1, breaker: 2, calls: 3, database: 4 };
+    const rowNames = ['page views', 'failures', 'breaker', 'DB calls', 'database'];
     const legend = [
         ['■ purchase', 'blue'],
         ['■ timed out', 'orange'],
@@ -41,6 +41,7 @@
         database ? { ...run, nodes: { ...run.nodes, [database.node]: { ...database, latencyMs: 0 } } } : run,
     );
     const seated = $derived(eventsOf<Seated>(log, 'breaker.Seated').filter(({ node }) => node === frontend?.node));
+    const outageNs = $derived(commandTimes(log, 'pause')[0] ?? Infinity);
     const fromNs = $derived(seated[0]?.ns ?? at);
     const spanNs = $derived(Math.max(5e9, (props.end?.()?.at ?? at) - fromNs));
 
@@ -56,7 +57,9 @@
             const result = results.find((one) => one.number === number);
             if (result?.outcome === Outcome.NO_SEAT || result?.outcome === Outcome.STOPPED) continue;
             const tone = kind === Kind.LOOK ? 'green' : result?.outcome === Outcome.LATE ? 'orange' : 'blue';
-            s.rect(lanes.period(seat, ns, result?.ns ?? at, lanes.pitch * 0.7), { tone, fill: 0.55, stroke: 1 });
+            const period = lanes.period(seat, ns, result?.ns ?? at, lanes.pitch * 0.7);
+            const wasHealthy = result?.outcome === Outcome.LATE && result.ns < outageNs;
+            s.rect(period, wasHealthy ? { tone: 'fault', fill: 1, stroke: 3 } : { tone, fill: 0.55, stroke: 1 });
         }
     }
 
@@ -67,6 +70,15 @@
         });
     }
 
+    /** Circles the purchases that failed before the outage, which are easy to miss among the later ones. */
+    function drawEarlyFailures(s: Sketch, lanes: Lanes): void {
+        const failures = eventsOf<Ended>(log, 'breaker.Ended').filter(
+            ({ kind, outcome, ns }) => kind === Kind.BUY && outcome !== Outcome.ANSWERED && ns < outageNs,
+        );
+        for (const { ns } of failures)
+            s.circle(lanes.point(rows.failures, ns), s.font * 0.5, { tone: 'fault', stroke: 2 });
+    }
+
     function drawOutcomes(s: Sketch, lanes: Lanes): void {
         const tick = (row: number, ns: number, tone: Tone): void =>
             s.rect(lanes.period(row, ns, ns, lanes.pitch * 0.6), { tone, fill: 1, stroke: 0 });
@@ -74,11 +86,12 @@
             if (outcome === Outcome.NO_SEAT)
                 drawCross(
                     s,
-                    lanes.point(kind === Kind.LOOK ? rows.views : rows.rejected, ns),
+                    lanes.point(kind === Kind.LOOK ? rows.views : rows.failures, ns),
                     kind === Kind.LOOK ? 6 : 2.5,
                 );
             else if (kind === Kind.LOOK) tick(rows.views, ns, 'green');
-            else if (outcome === Outcome.STOPPED) tick(rows.rejected, ns, 'violet');
+            else if (outcome === Outcome.STOPPED) tick(rows.failures, ns, 'violet');
+            else if (outcome === Outcome.LATE) tick(rows.failures, ns, 'orange');
         }
         for (const { to, sent } of log.flights) if (to === database?.node) tick(rows.calls, sent, 'blue');
     }
@@ -101,6 +114,7 @@
         lanes.axis(spanNs / lanes.box.width > 4e7 ? 5e9 : 2e9);
         if (seated.length === 0) return;
         drawOutcomes(s, lanes);
+        drawEarlyFailures(s, lanes);
         drawStates(s, lanes, rows.breaker, [
             [fromNs, inventory?.circuit ? 'closed' : 'no breaker', 'faint'],
             ...eventsOf<Turned>(log, 'breaker.Turned').map(({ ns, state }): [number, string, Tone] =>

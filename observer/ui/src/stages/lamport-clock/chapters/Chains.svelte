@@ -21,7 +21,12 @@
         ['refund', 'audit'],
     ] as const;
     const all = $derived((props.end?.()?.state ?? props.state).events);
-    const history = $derived(all.slice(all.findLastIndex(({ word }) => word === 'backup')));
+    // The run begins with the given history, and a test repeats that history with the learner's message.
+    const history = $derived(
+        props.untested
+            ? all.slice(0, all.findIndex(({ word }) => word === 'audit') + 1)
+            : all.slice(all.findLastIndex(({ word }) => word === 'backup')),
+    );
     const past = $derived(history.filter(({ ns }) => ns <= props.at));
     const services = $derived([...new Set(history.map(({ node }) => node))].sort());
     const named = (name: string): ClockEvent | undefined => past.find(({ word }) => word === name);
@@ -64,6 +69,16 @@
         }
     }
 
+    function drawPlannedMessage(s: Sketch, lanes: Lanes): void {
+        const { sender, receiver, after } = props.untested ?? {};
+        const [from, to] = [sender, receiver].map((service) => services[Number(service) - 1]);
+        if (!from || !to || from === to) return;
+        const step = history.findLastIndex(({ word }) => word === after) + 0.5;
+        const [start, end] = [lanes.point(from, step), lanes.point(to, step)];
+        s.arrow(start, end, { tone: 'blue', stroke: 4, dashed: true });
+        s.text(start.x, start.y + Math.sign(start.y - end.y) * s.font * 1.2, 'yours', { tone: 'blue', halo: true });
+    }
+
     function drawRelation(s: Sketch, box: Box, a: ClockEvent, b: ClockEvent): void {
         const sign = '<=>'[Math.sign(a.timestamp - b.timestamp) + 1] ?? '';
         const isOrdered = leadsTo(a, b);
@@ -71,7 +86,7 @@
         drawLines(s, box, [
             `${a.word}${isOrdered ? ' →' : ','} ${b.word}`,
             isOrdered ? 'happens-before' : 'concurrent',
-            `timestamps ${a.timestamp} ${sign} ${b.timestamp}`,
+            props.untested ? 'without yours' : `timestamps ${a.timestamp} ${sign} ${b.timestamp}`,
         ]);
     }
 
@@ -89,6 +104,7 @@
             if (cause) drawCausalFuture(s, lanes, cause, tone, (i - 0.5) * s.font * 0.7);
         });
         drawEvents(s, lanes);
+        drawPlannedMessage(s, lanes);
         pairs.forEach((pair, i) => {
             const [a, b] = pair.map(named);
             if (a && b) drawRelation(s, sliceColumns(cards, i * 0.337, i * 0.337 + 0.326), a, b);
