@@ -215,6 +215,7 @@ export interface Attempt {
     lesson: string; // Empty if the puzzle was not solved.
     nearMiss: string;
     story: string;
+    journal: HandState<unknown>['journal'];
 }
 
 const slips = /undefined|NaN|\[object|refused the command/;
@@ -227,7 +228,7 @@ async function attempt<S>(cluster: Cluster<S>, puzzle: Puzzle<S>, moves: readonl
     await cluster.make(...moves);
     const nearMiss = (!lesson && puzzle.missed?.(cluster.s, since())) || '';
     expect(`${cluster.story}\n${lesson}${nearMiss}`).not.toMatch(slips);
-    return { lesson, nearMiss, story: cluster.story };
+    return { lesson, nearMiss, story: cluster.story, journal: cluster.s.journal };
 }
 
 /** Makes the moves on a new cluster while the named puzzle is open. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { deliver, deliverAll } from '../src/hand/hand';
+import { mergeSentences } from '../src/hand/journal';
 import hand from '../src/stages/raft/hand/hand';
 import { heartbeat, letterOf, outcomeOf, timeOut, whyNoWrite, write, writesOf } from '../src/stages/raft/hand/writes';
 import { leader, memberList } from '../src/stages/raft/model';
@@ -12,6 +13,12 @@ const round = [deliverAll(), deliverAll()];
 const establish = [timeOut(1), ...round, ...round];
 
 testSolutions(lab, hand);
+
+it('merges the sentences of servers that did the same', async () => {
+    const { journal } = await tryPuzzle(lab, hand, 'elect', [...establish, write(1), deliverAll()]);
+    const stored = mergeSentences(journal).filter(({ text }) => text.includes('stored entry 2'));
+    expect(stored.map(({ text }) => text)).toEqual([expect.stringMatching(/^B, C, D,? and E stored entry 2 /)]);
+});
 
 it('says that a write which every server stores gives no stale candidate', async () => {
     const moves = [...establish, write(1), ...round, timeOut(5), deliverAll()];

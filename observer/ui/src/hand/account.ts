@@ -13,11 +13,19 @@ export interface Trip {
     halfway?: boolean; // Its message was waiting between the two places, so the flight begins there.
     toward?: string; // The arrow bows toward this place, such as the center of a ring, instead of finding its own way.
     stressed?: boolean; // The arrow stays thick among many.
+    fleeting?: boolean; // Among many, the arrow disappears after its flight.
     lost?: boolean; // The arrow ends in a cross before it arrives.
+}
+
+/** Lets the journal merge the sentences of a move that differ only in a name. */
+export interface Plural {
+    name: string;
+    text: (names: string) => string; // The sentence for several names, such as "C, D and E".
 }
 
 export interface Account {
     text?: string; // What happened and why. The journal shows it, and so does the <Reason> that `at` names.
+    plural?: Plural;
     at?: string;
     headline?: string; // The outcome in up to three words, such as "Vote refused".
     tone?: 'good' | 'bad';

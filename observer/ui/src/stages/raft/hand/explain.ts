@@ -31,6 +31,11 @@ function explainElection(h: Happening, s: State): Account | undefined {
                       headline: 'Vote granted',
                       tone: 'good',
                       text: `${name} voted for ${letterOf(candidate)}, because it had not yet voted in term ${term} and ${letterOf(candidate)}’s log is up to date.`,
+                      plural: {
+                          name,
+                          text: (names) =>
+                              `${names} voted for ${letterOf(candidate)}, because they had not yet voted in term ${term} and ${letterOf(candidate)}’s log is up to date.`,
+                      },
                   }
                 : {
                       headline: 'Vote refused',
@@ -75,6 +80,10 @@ function explainLog(h: Happening, s: State, me: Member): Account | undefined {
             return {
                 headline: unlessDeleted('Stored'),
                 text: `${name} stored ${entry}, because its earlier entries match the leader’s.`,
+                plural: {
+                    name,
+                    text: (names) => `${names} stored ${entry}, because their earlier entries match the leader’s.`,
+                },
             };
         if (!isWrite(last.short)) return { text: `${name} appended ${entry}${purposes[last.short] ?? ''}.` };
         return {
@@ -102,6 +111,7 @@ function explainLog(h: Happening, s: State, me: Member): Account | undefined {
             : {
                   headline: index < me.log.last ? undefined : unlessDeleted('Committed'),
                   text: `${name} learned that the log is committed up to entry ${index}.`,
+                  plural: { name, text: (names) => `${names} learned that the log is committed up to entry ${index}.` },
               };
     }
     const request = s.stage.asks.find(({ completionEvent }) => completionEvent === h.ordinal);
@@ -120,6 +130,10 @@ function explainArrival(me: Member, from: number, { kind }: Message): Account | 
         return {
             headline: 'Heartbeat',
             text: `${name} heard from its leader, ${sender}, and reset its election timer.`,
+            plural: {
+                name,
+                text: (names) => `${names} heard from their leader, ${sender}, and reset their election timers.`,
+            },
         };
     if (kind.case !== 'appended' || me.role !== leader || Number(kind.value.term) !== me.term) return undefined;
     const { refused, match } = kind.value;
@@ -131,6 +145,7 @@ function explainArrival(me: Member, from: number, { kind }: Message): Account | 
     return {
         headline: match > me.log.commit ? 'Counting' : undefined,
         text: `${name} learned that ${sender} stores entry ${match}.`,
+        plural: { name: sender, text: (names) => `${name} learned that ${names} store entry ${match}.` },
     };
 }
 
@@ -170,6 +185,7 @@ export function explain(h: Happening, s: State): Explanation {
             hue: hueOf(message),
             step: 'send',
             held: true,
+            fleeting: true,
         };
         return { trips: [trip] };
     }
