@@ -5,7 +5,14 @@ import { deferredStyles } from './scripts/deferred-styles';
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
 // These need the site, or play every lab.
-const extended = ['tests/labs-alone.test.ts', 'tests/explainers.test.ts', 'tests/chapters-protocols.test.ts', 'tests/message-arrows.test.ts', 'tests/work-file.test.ts'];
+const extended = [
+    'tests/labs-alone.test.ts',
+    'tests/explainers.test.ts',
+    'tests/attempts.test.ts',
+    'tests/chapters-protocols.test.ts',
+    'tests/message-arrows.test.ts',
+    'tests/work-file.test.ts',
+];
 // Every board has the same kinds of tests, so the default suite takes two boards as examples.
 extended.push('tests/hand-!(wal|lamport-clock).test.ts');
 const suite = process.env.ORRERY_SUITE;
@@ -14,7 +21,14 @@ export default {
     plugins: [svelte(), deferredStyles],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
-    build: { target: 'es2022', assetsInlineLimit: 0, cssCodeSplit: false, modulePreload: false, sourcemap: false, reportCompressedSize: false },
+    build: {
+        target: 'es2022',
+        assetsInlineLimit: 0,
+        cssCodeSplit: false,
+        modulePreload: false,
+        sourcemap: false,
+        reportCompressedSize: false,
+    },
     test: {
         include: suite === 'extended' ? extended : [all],
         exclude: suite === 'default' ? extended : [],

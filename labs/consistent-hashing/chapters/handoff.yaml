@@ -11,8 +11,7 @@ terms:
 
 ending:
   what: >
-    The ring says only where a key belongs. Keeping reads correct while keys move requires a handoff protocol. A cache can
-    skip the handoff and treat a moved key as a miss, but a database cannot.
+    The ring says only where a key belongs. Keeping reads correct while keys move requires a handoff protocol.
   show: [handoff]
   at: answered
 

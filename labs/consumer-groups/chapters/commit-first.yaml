@@ -8,8 +8,8 @@ terms:
 
 ending:
   what: >
-    A new consumer always resumes at the committed offset. A crash can therefore skip a record that was committed
-    before it was processed. If you cannot afford to lose records, commit after processing and tolerate duplicates.
+    If a partition has a committed offset, the consumer that takes over resumes there. A crash can therefore skip a record
+    that was committed before it was processed. A group that commits after processing does not lose that record.
 
 groups:
   - name: readers
@@ -67,7 +67,7 @@ exercises:
     at: committed
     situation: "Consumers 1 and 3 will crash before they finish A. Consumers 2 and 4 will take over."
     ask: Which of them will process A?
-    choices: [Both of them, Only consumer 2, Only consumer 4]
+    choices: [Consumers 2 and 4, Only consumer 2, Only consumer 4]
     show: [commit-order]
     until:
       - {event: exit, count: 2, after: committed, as: crashed}

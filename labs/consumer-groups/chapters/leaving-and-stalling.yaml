@@ -85,9 +85,9 @@ exercises:
   - name: stuck-consumer
     after_beat: 2
     at: alive
-    situation: "Consumer 3 stays stuck for much longer than the session timeout."
-    ask: Does its session time out?
-    choices: ["Yes, because it makes no progress", "No, because it still counts as alive", "Yes, because it commits no new offsets"]
+    situation: "Consumer 3 stays stuck, but its partition will eventually move to another consumer."
+    ask: What causes the move?
+    choices: [The session timeout expires, Its own client library gives up, The coordinator sees no new commits]
     show: [departures, crashed, stuck, poll-timer]
     hide: [poll-timer]
     until:
@@ -99,7 +99,7 @@ exercises:
     measure: "count event='kafka.Member client=n3 what=EXPIRED'"
     when: ["> 0", "= 0", "< 0"]
     prove: [alive, gave_up]
-    found: No, a different timeout applies
+    found: Its client library leaves the group
     wrong:
       - The session timeout depends only on heartbeats.
       - ""

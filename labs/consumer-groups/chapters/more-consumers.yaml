@@ -71,8 +71,8 @@ beats:
 exercises:
   - name: second-group
     after_beat: 1
-    situation: "Consumer 4 will subscribe with group.id=archive. It is set to read every record that is still available to it."
-    ask: Which records will it receive?
+    situation: "Every partition has a consumer and a committed offset of 4. Now consumer 4 will subscribe with group.id=archive. Without a committed offset, a consumer here starts at offset 0."
+    ask: Which records will consumer 4 receive?
     choices: [No records until a partition is free, Only the records after L, All records from A onward]
     show: [two-groups, second]
     do: do n4 join

@@ -40,8 +40,8 @@ terms:
 
 ending:
   what: >-
-    In SWIM, each node probes one peer at a time and gossips what it learns. The load per node stays constant as the
-    cluster grows. Indirect probes and refutable suspicions make it less likely that a slow node is declared dead.
+    In SWIM, each node probes one peer at a time and gossips what it learns.
+    Indirect probes and refutable suspicions make it less likely that a slow node is declared dead.
   show: [claims, n5, incarnation]
   at: cleared
 
@@ -78,7 +78,7 @@ beats:
       - {event: gossip.Belief about=6 rank=SUSPECTED why=UNANSWERED, as: suspected, catch: ["finder = node"]}
     within_ms: 30000
     tell:
-      - {of: suspected, at: verdict, pause: true, say: "Now we kill F. Neither ping gets an Ack, so {finder} puts F under [suspicion]."}
+      - {of: suspected, at: verdict, pause: true, say: "Now we repair the link and kill F. Neither ping gets an Ack, so {finder} puts F under [suspicion]."}
     shot: {from: killed, to: suspected, pace: 0.25}
 
   - title: The suspicion spreads

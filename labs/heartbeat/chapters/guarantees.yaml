@@ -23,7 +23,7 @@ terms:
 ending:
   what: >-
     Timeouts give completeness but not accuracy, because a network can delay messages for any length of time. Systems
-    must therefore stay safe when a suspicion is wrong, for example with fencing, which blocks a replaced primary's writes.
+    must therefore stay safe when a suspicion is wrong.
   show: [cluster, last-heard]
   at: divided
 
@@ -95,11 +95,11 @@ exercises:
   - name: two-halves
     after_beat: 2
     situation: Server D is running again. Next, the network stops carrying messages between the upper and lower halves.
-    ask: Which servers will be suspected?
+    ask: Which halves will be suspected?
     choices:
-      - None of them
-      - Only those in one half
-      - All four of them
+      - Neither half
+      - Only one half
+      - Both halves
     do: cut n1,n2/n3,n4
     until:
       - {event: operator, as: split}

@@ -1,7 +1,7 @@
 title: The phi accrual detector
 promise: See how a detector learns a separate timeout for each server from recent heartbeats.
 revision: 2
-seconds: 85
+seconds: 90
 
 groups:
   - name: nodes
@@ -29,7 +29,7 @@ terms:
 ending:
   what: >-
     A phi accrual detector compares the current silence with earlier gaps on the same link. It reacts quickly on a steady
-    link and waits longer on a jittery one. A pause much longer than any earlier gap still causes a false positive.
+    link and waits longer on a jittery one.
   show: [n2, n3, gaps, curve, threshold]
   at: sampled
 
@@ -107,5 +107,6 @@ exercises:
       - The threshold is the same, but each server's φ depends on its own history.
     tell:
       - {of: steady, at: threshold, pause: true, say: "A long gap is very unusual for A, so its φ reaches the [threshold] after {steady.limit_ns} of silence."}
+      - {at: n3, pause: true, say: "B's silence is shorter, because each silence counts from the last heartbeat to arrive, and B's link is slower."}
       - {of: jittery, at: threshold, pause: true, say: "B's heartbeats have often been late, so the monitor waits {jittery.limit_ns} for B."}
     shot: {from: killed, to: jittery, pace: 0.09}

@@ -10,7 +10,7 @@ terms:
 ending:
   what: >
     By default, Kafka relies on replication instead of fsync, and assumes that the replicas do not all lose power together.
-    Place them in different racks or zones. Syncing every record also works, but it makes each write wait for the disk.
+    If they do, only the records that reached a disk survive.
   at: acked_b
 
 beats:

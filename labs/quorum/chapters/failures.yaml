@@ -50,7 +50,7 @@ exercises:
     after_beat: 2
     situation: Replica C is about to crash again.
     ask: Which requests will still succeed?
-    choices: [Only reads, Only writes, Both reads and writes, Neither reads nor writes]
+    choices: [Only reads, Only writes, Reads and writes, No requests]
     do: kill n3
     until:
       - event: exit node=n3

@@ -27,7 +27,7 @@ beats:
       - {as: often, measure: "count event='quorum.Raced old=true'"}
     tell:
       - {of: at_once, at: lags, say: "With three replicas and W = 1, a write is acknowledged while two replicas still lack it."}
-      - {at: lags, show: [lags], say: "The time that they need to catch up is the [replication lag]. On our slowed disks, it varies widely and averages 250 ms."}
+      - {at: lags, show: [lags], say: "The time that they need to catch up is the [replication lag]. It differs from write to write. Over many writes, our slowed disks average 250 ms."}
       - {at: example, show: [example], check: "{often} > 1", say: "With R = 1, a read uses only the first reply. The read is stale if that replica is still lagging."}
       - {at: batch, show: [batch], check: "{often} > 1", say: "That happened to {often} of 30 reads that started right after the acknowledgment."}
     shot: {from: at_once, to: at_once, still: true}

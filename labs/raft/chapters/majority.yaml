@@ -89,7 +89,7 @@ exercises:
     situation: Next, we will kill B and start elections on A and C at the same moment. E votes for A, and D votes for C.
     ask: Who wins this term?
     choices:
-      - Neither candidate
+      - None of the candidates
       - The one with the lower ID
       - Both candidates
     show: [timers, votes]

@@ -100,7 +100,7 @@ exercises:
     optional: true
     after_beat: 2
     at: aborted
-    situation: Bob's database has aborted, and the coordinator is about to restart.
+    situation: Every vote was yes, and the coordinator logged its decision before it crashed. Bob's database has since aborted. The coordinator will now restart.
     ask: What do the other two databases do?
     choices: [They abort too, They commit, They stay in doubt]
     until:

@@ -60,9 +60,9 @@ beats:
 exercises:
   - name: after-restart
     after_beat: 1
-    situation: Both coordinators will restart. They have lost everything except their logs.
+    situation: Every vote was yes, but no participant has heard a decision. Only the right coordinator logged one. Both coordinators will now restart.
     ask: Which payments commit?
-    choices: [Both payments, Neither payment, The one on the right]
+    choices: [Both payments, Neither payment, Exactly one payment]
     do: [restart n4]
     until:
       - {event: twopc.Decided node=4 why=IN_LOG, as: found}

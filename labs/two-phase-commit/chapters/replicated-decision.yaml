@@ -58,7 +58,7 @@ beats:
     tell:
       - {of: logged, pause: true, at: single-copy, say: "Amy pays Max $30 on two clusters. After the votes, the left coordinator logs COMMIT only on its own disk."}
       - {of: crashed, pause: true, at: replication, say: "On the right, COMMIT is copied to at least a majority using Raft, a [consensus] algorithm. Both coordinators then crash."}
-      - {pause: true, at: outcomes, say: "Every participant is still in doubt, because a node with a copy does not know whether a majority has one."}
+      - {pause: true, at: outcomes, say: "Every participant is still in doubt, because Raft applies an entry only after a leader announces that it is committed."}
     shot: {from: voted, to: crashed, pace: 0.03}
 
 exercises:
@@ -66,7 +66,7 @@ exercises:
     optional: true
     after_beat: 1
     at: crashed
-    situation: The coordinators stay down. On the right, a participant will time out and propose ABORT through Raft.
+    situation: Every vote was yes, and both coordinators logged their decision before they crashed. On the right, a participant will time out and propose ABORT through Raft.
     ask: What happens to the payment on the right?
     choices: [It aborts, It commits, It stays in doubt]
     until:

@@ -17,7 +17,7 @@ terms:
 ending:
   what: >-
     The page cache survives a process crash but not a power failure, so only fsync protects against both. A missing reply
-    does not mean that a write failed. A client that retries should therefore make its writes idempotent, or safe to repeat.
+    does not mean that a write failed.
 
 beats:
   - title: Just before the fsync
@@ -51,7 +51,7 @@ exercises:
     after_beat: 1
     situation: Database A's process is killed, and database B's machine loses power.
     ask: Which database has x = 2 after a restart?
-    choices: [Only database A, Both, Neither]
+    choices: [Only database A, Databases A and B, Neither database]
     do: [kill n1, power n2]
     until:
       - event: exit

@@ -18,7 +18,7 @@ terms:
 ending:
   what: >-
     With one fsync per write, the disk's sync rate limits throughput. Group commit lets all waiting writes share the next
-    fsync, so it helps more as the number of concurrent clients grows. PostgreSQL and MySQL both use it.
+    fsync, so the same disk saves more writes per second. PostgreSQL and MySQL both use it.
 
 beats:
   - title: The disk sets the pace
@@ -56,7 +56,7 @@ exercises:
     optional: true
     after_beat: 2
     at: together
-    situation: Another write will reach the second database before this fsync ends.
+    situation: Another write will reach the second database while this fsync is still running.
     ask: When can its client safely get an OK?
     choices: [When the write joins the queue, When the running fsync ends, When the next fsync ends]
     readings:

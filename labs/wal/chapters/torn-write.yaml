@@ -15,8 +15,7 @@ terms:
 ending:
   what: >-
     A power failure can tear the last log record, and a checksum reveals the damage. Discarding that record loses no acknowledged
-    write. A mismatch among records that were already synced means that the disk is damaged. Discarding those would lose
-    acknowledged writes, so recovery should report an error instead.
+    write.
 
 beats:
   - title: A torn write

@@ -6,6 +6,7 @@ import { apply, cap, replicaValue, holdsStaleValue, type Cap, type Store } from 
 import { forkCommands, latestMissedWrite, valueReadInFork } from '../src/stages/cap/stale-read-experiment';
 import { stateAtPartitionStart, lastRequest, visibleMessages, describeResult } from '../src/stages/cap/scene';
 import { countResponses, checkGuarantees } from '../src/stages/cap/verdicts';
+import { Way } from '../src/wire/gen/cap_pb';
 import type { Asks } from '../src/wire/gen/caller_pb';
 import { happenings } from './recorded';
 
@@ -63,6 +64,14 @@ describe('an AP store', () => {
         expect(available({ requests: [...s.requests, { ...staleRead!, startedAt: 0, refused: true }] })).toBe(false);
         expect(available({ rejectedAt: { 1: staleRead!.finishedAt } })).toBe(false);
         expect(available({ requests: s.requests.map((t) => ({ ...t, replica: 1 })) })).toBeUndefined();
+    });
+    it('never reports both guarantees while a replica is cut off from the majority', () => {
+        const s = stateAt(staleRead!.finishedAt);
+        const lucky = { ...s, requests: s.requests.map((t) => ({ ...t, stale: false })) };
+        expect(checkGuarantees(lucky, firstStore(s))).toEqual({ available: true });
+        const oneSided = { ...lucky, requests: lucky.requests.map((t) => ({ ...t, replica: 1 })) };
+        const verdicts = checkGuarantees(oneSided, { ...firstStore(s), mode: Way.SURE });
+        expect(verdicts).toEqual({ consistent: true, partlyAvailable: true });
     });
     it('does not count a read as stale if the two writes were concurrent', () => {
         const first = end.requests.find((t) => t.isWrite && t.value === '1');

@@ -3,12 +3,9 @@ import { expect, it } from 'vitest';
 import { isOf } from '../src/model/happening';
 import { bytesOnDisk, crc32c } from '../src/stages/wal/record';
 import { wal } from '../src/stages/wal/wal';
-import { drawFrames, playLab } from './played-lab';
+import { drawFrames, labelsIn, playLab } from './played-lab';
 
 const seed = process.env.ORRERY_SEED ?? 7;
-
-const labelsIn = (html: string): string =>
-    [...html.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text = '']) => text.replace(/\s/g, ' ')).join('|');
 
 // For each chapter, some words from a caption, and what the picture beside that caption must show.
 const claims: Record<string, Record<string, RegExp>> = {
@@ -17,6 +14,12 @@ const claims: Record<string, Record<string, RegExp>> = {
         'discards it': /“Dusk” loses\|0\.2 s/,
         'adds one tick': /“Dusk” at B\|60\.2 s \+ 1 tick/,
     },
+    'eventual-consistency/sets': { 'IDs that they have seen': /seen A1/ },
+    'raft/election-restriction': {
+        'lengths of the logs': /config\|term 1\|no-op\|term 2\|x=9\|term 2\|last: term 2, index 3/,
+    },
+    'quorum/read-repair': { 'This is read repair': /write back v2\|has v2/ },
+    'producer-acks/page-cache': { 'restart with empty logs': /^(?!.*\|ack\|).*copy discarded/ },
     'lamport-clock/lock': { 'takes the lock once': /Billing: 5 > 1\|✓ Shipping: 3 > 1\|holds the lock/ },
     'lamport-clock/real-time': {
         'hidden cause': /effect before cause.*phone call: 0\.3 s\|clock skew: 2\.0 s/,

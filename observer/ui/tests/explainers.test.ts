@@ -45,13 +45,31 @@ function spoiledQuestions({ lab, state, events }: PlayedLab): string[] {
     });
 }
 
+/** For each first word of the options, whether each option that begins with it is correct. */
+const openings = new Map<string, boolean[]>();
+function recordOpenings({ lab, state }: PlayedLab): void {
+    lab.exercises.forEach(({ choices }, i) =>
+        choices.forEach((choice, k) => {
+            const word = choice.split(/\W/)[0] ?? '';
+            openings.set(word, [...(openings.get(word) ?? []), k === state.exercises[i]?.measured]);
+        }),
+    );
+}
+
 describe(`with seed ${seed}, the explainer`, () => {
     it.each(names)('%s draws what it says', async (name) => {
         const played = await playLab(name, seed);
+        recordOpenings(played);
         const frames = await drawFrames(played);
         expect(frames.length).toBeGreaterThan(0);
         const faults = [...missingSubjects(frames), ...spoiledQuestions(played)];
         expect(faults.length, faults.join('\n')).toBe(0);
+    });
+
+    // This test uses the questions that the tests above have played.
+    it.each(['Both', 'None', 'Neither', 'Only'])('cannot be answered by the word "%s"', (word) => {
+        const verdicts = openings.get(word) ?? [];
+        if (verdicts.length >= 3) expect(new Set(verdicts)).toEqual(new Set([true, false]));
     });
 });
 

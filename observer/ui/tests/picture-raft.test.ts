@@ -1,15 +1,12 @@
 // The picture of the Raft walkthrough: its layout at every size, and what it says about a recorded run.
 import { describe, expect, it } from 'vitest';
 import { distance } from '../src/stages/shared/geometry';
-import { noOp } from '../src/stages/raft/entry';
 import type { Flight } from '../src/stages/raft/flights';
 import { pointBeforeCut, walkthroughLayout, slots } from '../src/stages/raft/picture/layout';
 import {
     currentElection,
     isCommitted,
     knowsCommitted,
-    mergeRepeats,
-    visibleEntries,
     electionTimerProgress,
     voteArrows,
     countVotes,
@@ -57,16 +54,6 @@ describe('a recorded run', () => {
         }
     });
 
-    it('can draw the no-op that ends a log, because voters compare it', () => {
-        const servers = moments.flatMap(({ s }) =>
-            memberList(s)
-                .filter((m) => m.log.cells.at(-1)?.short === noOp)
-                .map((m) => ({ s, m })),
-        );
-        expect(servers.length).toBeGreaterThan(0);
-        for (const { s, m } of servers) expect(visibleEntries(s, m, true).at(-1)).toBe(m.log.cells.at(-1));
-    });
-
     it('does not treat an entry as committed because another entry has its index', () => {
         const entry = memberList(state).flatMap((m) => m.log.cells.filter((c) => c.index <= m.log.commit))[0];
         expect(entry && isCommitted(state, entry)).toBe(true);
@@ -82,15 +69,6 @@ describe('a recorded run', () => {
             ),
         );
         expect(new Set(behind)).toEqual(new Set([false]));
-    });
-
-    it('merges repeated writes, except across terms and for the current request', () => {
-        const entries = memberList(state)
-            .flatMap((m) => m.log.cells)
-            .slice(0, 1)
-            .flatMap((entry) => [1, 1, 1, 2].map((term, i) => ({ ...entry, term, index: i + 1 })));
-        expect(mergeRepeats(entries).map((entry) => entry.repeats ?? 1)).toEqual([3, 1]);
-        expect(mergeRepeats(entries, 3).map((entry) => entry.repeats ?? 1)).toEqual([2, 1, 1]);
     });
 
     it('fills the timer of a server as its election timeout expires', () => {

@@ -32,8 +32,11 @@ export interface PlayedLab {
     events: Happening[];
 }
 
-/** `name` is LAB or LAB/CHAPTER. The run is read from its exported page. */
-export async function playLab(name: string, seed: number | string): Promise<PlayedLab> {
+export const labelsIn = (html: string): string =>
+    [...html.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text = '']) => text.replace(/\s/g, ' ')).join('|');
+
+/** `name` is LAB or LAB/CHAPTER. `attempts` are the values for its hands-on step. The run is read from its exported page. */
+export async function playLab(name: string, seed: number | string, attempts: string[] = []): Promise<PlayedLab> {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-played-'));
     const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
     const orrery = (...args: string[]) =>
@@ -48,6 +51,7 @@ export async function playLab(name: string, seed: number | string): Promise<Play
             '--sim',
             '--headless',
             `--seed=${seed}`,
+            ...attempts.map((value) => `--try=${value}`),
             '--record',
             recording,
         );

@@ -18,11 +18,17 @@
     const left = $derived(layout.x + (beside ? layout.clients[1].width / 2 + 30 : -56 * k));
     const top = $derived(layout.footer - (beside ? 2.3 * rowHeight * k : 0));
     const rows = $derived([
-        { name: 'Consistent', suffix: '(C)', kept: verdicts.consistent },
-        fromNs > 0 && verdicts.servedClients
-            ? { name: 'Available', suffix: 'to both', kept: true }
-            : { name: 'Available', suffix: '(A)', kept: verdicts.available },
+        describe('Consistent', verdicts.consistent),
+        verdicts.partlyAvailable
+            ? { kept: 'partly', label: 'Partly available', mark: 'M-4 0h8' }
+            : describe('Available', verdicts.available),
     ]);
+    function describe(name: string, kept: boolean | undefined): { kept?: string; label: string; mark?: string } {
+        if (kept === undefined) return { label: `${name}?` };
+        return kept
+            ? { kept: 'true', label: `${name} (${name.charAt(0)})`, mark: 'M-4 0l3 3.4l5.4 -6.6' }
+            : { kept: 'false', label: `Not ${name.toLowerCase()}`, mark: 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8' };
+    }
     const latest = $derived(s.requests.findLast((t) => t.startedAt >= fromNs && t.finishedAt > 0));
     const scope = $derived(
         !latest
@@ -34,17 +40,15 @@
 </script>
 
 {#if beside}<text class="scope" x={left - 8.5 * k} y={top - 6 * k} font-size={12 * k}>{scope}</text>{/if}
-{#each rows as { name, suffix, kept }, i (name)}
+{#each rows as { kept, label, mark }, i (i)}
     <g
         class="guarantee"
         data-kept={kept}
         transform={`translate(${left} ${top + (i + 0.6) * rowHeight * k}) scale(${k})`}
     >
         <circle r="8.5" />
-        {#if kept !== undefined}<path d={kept ? 'M-4 0l3 3.4l5.4 -6.6' : 'M-3.4 -3.4l6.8 6.8m0 -6.8l-6.8 6.8'} />{/if}
-        <text x="15" y="5" font-size="14"
-            >{kept === undefined ? `${name}?` : kept ? `${name} ${suffix}` : `Not ${name.toLowerCase()}`}</text
-        >
+        {#if mark}<path d={mark} />{/if}
+        <text x="15" y="5" font-size="14">{label}</text>
     </g>
 {/each}
 
@@ -58,7 +62,7 @@
     .guarantee[data-kept='true'] {
         --hue: var(--ok);
     }
-    .guarantee[data-kept='false'] {
+    .guarantee:is([data-kept='false'], [data-kept='partly']) {
         --hue: var(--fault);
     }
     circle {

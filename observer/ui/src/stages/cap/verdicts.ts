@@ -1,6 +1,7 @@
 // Uses the responses that clients received to determine which guarantees a cluster has kept and how long its reads
 // take.
-import type { Way } from '../../wire/gen/cap_pb';
+import { isAlive } from '../../model/processes';
+import { Way } from '../../wire/gen/cap_pb';
 import { isCut } from '../shared/links';
 import type { Cap, Store, ClientRequest } from './cap';
 
@@ -8,9 +9,12 @@ import type { Cap, Store, ClientRequest } from './cap';
 export interface Verdicts {
     available: boolean | undefined;
     consistent: boolean | undefined;
-    // True if `available` is undecided only because no client has tried one side of a partition.
-    servedClients?: true | undefined;
+    // True if every client was served, but a running replica of a CP store is cut off from a majority.
+    partlyAvailable?: true | undefined;
 }
+
+const reachesMajority = (s: Cap, { members }: Store, node: number): boolean =>
+    2 * members.filter((peer) => !isCut(s.cuts, node, peer)).length > members.length;
 
 /** Returns whether the store has been available and consistent since the network last changed, or since `fromNs` if
  * that is later. */
@@ -31,12 +35,15 @@ export function checkGuarantees(s: Cap, store: Store, fromNs = 0): Verdicts {
         recent.some((t) => t.refused && !t.unreachable) ||
         store.members.some((node) => (s.rejectedAt[node] ?? 0) > since);
     const allServed = !rejected && everyClientAnswered && !recent.some((t) => t.refused);
+    const available = rejected ? false : (allServed && everySideAnswered) || undefined;
+    const hasMinority = store.members.some((node) => isAlive(s.processes[node]) && !reachesMajority(s, store, node));
+    // Fresh reads on every side of a partition are luck, because the next write cannot reach all of them.
+    const isLucky = available && hasMinority;
+    const hasFreshRead = recent.some((t) => !t.isWrite && !t.unreachable && t.startedAt >= since);
     return {
-        available: rejected ? false : (allServed && everySideAnswered) || undefined,
-        servedClients: (allServed && !everySideAnswered) || undefined,
-        consistent: recent.some((t) => t.stale)
-            ? false
-            : recent.some((t) => !t.isWrite && !t.unreachable && t.startedAt >= since) || undefined,
+        available,
+        partlyAvailable: (allServed && !available && hasMinority && store.mode === Way.SURE) || undefined,
+        consistent: recent.some((t) => t.stale) ? false : (hasFreshRead && !isLucky) || undefined,
     };
 }
 

@@ -45,6 +45,7 @@ export interface Flight {
     fullState: boolean;
     lost: boolean; // True if the message was sent over a link that was down.
     entries: Readonly<Record<string, readonly Entry[]>>; // Indexed by key.
+    senderStates: Readonly<Record<string, KeyState>>; // As they were when the message was sent.
     news: readonly string[]; // The keys for which this message has updates that the receiver lacks.
     event: number;
 }
@@ -342,6 +343,7 @@ function createFlight(s: Eventual, h: Happening, to: number, payload: Payload, e
         fullState: payload.fullState,
         lost: s.cuts.has(`${h.node}>${to}`),
         entries,
+        senderStates: s.states[h.node] ?? {},
         news,
         event: h.ordinal,
     };

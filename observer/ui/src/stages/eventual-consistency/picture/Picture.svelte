@@ -142,11 +142,12 @@
         const entries = flight.entries[key] ?? [];
         if (view === 'counter' || view === 'tickets')
             return flight.fullState ? countsPerReplica(s, entries).join(', ') : 'counts';
-        if (view === 'set')
-            return (
-                entries.map((add) => `${add.word} ${nameOf(add.by)}${add.count}`).join(', ') ||
-                (flight.fullState ? 'no tags' : 'remove')
-            );
+        if (view === 'set') {
+            const removed = flight.fullState ? (flight.senderStates[key]?.removed ?? []) : [];
+            const tags = entries.map((add) => `${add.word} ${nameOf(add.by)}${add.count}`);
+            const seen = removed.map((add) => `seen ${nameOf(add.by)}${add.count}`);
+            return [...tags, ...seen].join(', ') || (flight.fullState ? 'no tags' : 'remove');
+        }
         if (!entries[0]) return '';
         if (view === 'title') return entries[0].word;
         const likes = many(Number(entries[0].word), 'like');

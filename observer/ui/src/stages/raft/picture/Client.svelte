@@ -14,7 +14,6 @@
     const { small, card } = $derived(layout);
     const corner = $derived(clientCardPosition(layout, ask.node));
     const replicas = $derived(serversStoring(s, ask.label).length);
-    const isRepeat = $derived((s.nodes[ask.node]?.log.cells.filter((c) => c.short === ask.label).length ?? 0) > 1);
     const done = $derived(ask.completedAt > 0);
     const lost = $derived(!!s.nodes[ask.node]?.log.cut?.cells.some((c) => c.short === ask.label));
     // Draw the client's arrow only to a server in the upper half of the ring, so that it crosses no other server.
@@ -34,8 +33,8 @@
     {/if}
     <g data-subject={subject} transform={`translate(${corner.x + card.width / 2} ${corner.y})`}>
         <rect x={-card.width / 2} width={card.width} height={card.height} rx="6" />
-        <text class="title" y={card.height * 0.31}>Client {isRepeat ? 'repeats' : 'writes'} {ask.label}</text>
-        <text y={card.height * 0.59}>{isRepeat ? 'new entry' : 'stored'} on {replicas} of {layout.places.size}</text>
+        <text class="title" y={card.height * 0.31}>Client writes {ask.label}</text>
+        <text y={card.height * 0.59}>stored on {replicas} of {layout.places.size}</text>
         <text class="outcome" y={card.height * 0.87}
             >{done ? '✓ acknowledged' : lost ? 'not acknowledged' : 'waiting'}</text
         >

@@ -47,7 +47,6 @@
                 {@const write = entry.short}
                 <!-- A program may report an entry without its term, which is then 0. -->
                 {@const term = entry.term ? `term ${entry.term}` : ''}
-                {@const detail = entry.repeats ? `${entry.repeats} times` : term}
                 {#if layout.low}
                     {@const size = height > 30 ? 14 : 12}
                     <!-- Allow 10% more width, because this font is narrower than fitText() assumes. -->
@@ -63,14 +62,14 @@
                 {:else if layout.small}
                     <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
                     <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end"
-                        >{detail}</text
+                        >{term}</text
                     >
                 {:else}
                     <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle"
                         >{write}</text
                     >
                     <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle"
-                        >{detail}</text
+                        >{term}</text
                     >
                 {/if}
             {:else if i === 0 && !layout.small && !layout.low}

@@ -14,7 +14,7 @@
         'partition',
         'overwritten',
         'latency',
-        'no-op',
+        'no-op', // Draws every entry, including those that are not writes.
         'last-term',
         ...['ahead', 'behind'], // The logs that are as long as the longest one, and the others.
         ...['trials', 'narrow-range', 'wide-range'], // Elections.svelte draws these parts.
@@ -58,12 +58,12 @@
     import {
         partitionedNeighbors,
         currentElection,
-        visibleEntries,
+        visibleWrites,
         heartbeatArrows,
         overrulingArrows,
         serversStoring,
         latestRequests,
-        mergeRepeats,
+        isSuperseded,
         type DrawnEntry,
         roleLabels,
         roleName,
@@ -75,6 +75,7 @@
 
     let {
         state: s,
+        end,
         at,
         width,
         height,
@@ -94,7 +95,13 @@
     const { small, center, rim } = $derived(layout);
     const serverPosition = (node: number): Point => layout.places.get(node) ?? center;
 
-    const isEmpty = $derived(members.every((m) => visibleEntries(s, m).length === 0));
+    const final = $derived((attempt && end?.()?.state) ?? s);
+    const visibleEntries = (m: Member): readonly DrawnEntry[] =>
+        show.has('no-op') ? m.log.cells : visibleWrites(m, final);
+    const isEmpty = $derived(members.every((m) => visibleEntries(m).length === 0));
+    const hidesAttempts = $derived(
+        !!attempt && members.some((m) => m.log.cells.some((entry) => isSuperseded(final, entry))),
+    );
     const awaitsReader = $derived(asking || attempt?.value === '');
     const hidesMessages = $derived(awaitsReader || show.has('logs'));
     const election = $derived(show.has('votes') && !hidesMessages ? currentElection(s, at) : []);
@@ -131,21 +138,15 @@
         };
     });
 
-    const requestIndex = $derived(
-        requests[0] && s.nodes[requests[0].node]?.log.cells.findLast((c) => c.short === requests[0]?.label)?.index,
-    );
-    const mergedEntries = (m: Member): DrawnEntry[] =>
-        mergeRepeats(visibleEntries(s, m, show.has('no-op')), requestIndex);
-
     // When a log outgrows its slots, every log drops the same number of old entries, so that they stay aligned.
     const scrolledEntries = $derived(
-        cluster ? 0 : Math.max(0, ...members.map((m) => mergedEntries(m).length - layout.slots)),
+        cluster ? 0 : Math.max(0, ...members.map((m) => visibleEntries(m).length - layout.slots)),
     );
 
     /** Returns the log entries to draw for a server. The live view shows the same range of indexes for every server, so
      * a lagging server has empty slots. */
     function entriesToDraw(m: Member): (DrawnEntry | undefined)[] {
-        if (!cluster) return mergedEntries(m).slice(scrolledEntries);
+        if (!cluster) return visibleEntries(m).slice(scrolledEntries);
         const last = Math.min(windowOf(members, layout.slots).to, Math.max(...members.map(({ log }) => log.last)));
         const first = Math.max(1, last - layout.slots + 1);
         return Array.from({ length: layout.slots }, (_, i) =>
@@ -301,7 +302,8 @@
                 {#if show.has('timers')}Rings are election timers. This demo slows and staggers them.
                 {:else if arrows.some((a) => a.kind === 'heartbeat') && isEmpty}The dots are the leader’s heartbeats.
                 {:else if scrolledEntries > 0}Green entries are committed. Older entries are hidden.
-                {:else if !isEmpty && show.has('no-op')}Green entries are committed. Earlier no-ops are hidden.
+                {:else if hidesAttempts}Green entries are committed. Your earlier attempts are hidden.
+                {:else if show.has('no-op')}Green entries are committed. The first one lists the servers.
                 {:else if !isEmpty}A write turns green when the server learns it is committed.{/if}
             </text>{:else if !s.reported && width > 900 && nodes.length % 2 === 1}
             <text class="legend" x="24" y="20">A ring is an election timer.</text>

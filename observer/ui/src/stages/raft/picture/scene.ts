@@ -7,7 +7,7 @@ import type { Route } from '../../shared/flights';
 import { isCut } from '../../shared/links';
 import type { ClientRequest } from '../client-requests';
 import { isGranted, needOf, type Campaign } from '../campaign';
-import { isWrite, noOp, saidBy } from '../entry';
+import { isWrite, saidBy } from '../entry';
 import type { Flight } from '../flights';
 import { cellAt, type Cell } from '../log';
 import { follower, leader, memberList, preCandidate, roles, type Member, type Raft } from '../raft';
@@ -29,31 +29,20 @@ export function knowsCommitted(s: Raft, m: Member, entry: Cell): boolean {
     return isCommitted(s, entry) && (m.log.commit === 0 || m.log.commit >= entry.index);
 }
 
-/** Returns the writes in a server's log. With `withNoOp`, it also returns no-op entries that are last in any server's
- * log, because voters compare last entries in an election. */
-export function visibleEntries(s: Raft, m: Member, withNoOp = false): Cell[] {
-    const lastEntries = withNoOp ? memberList(s).flatMap((server) => server.log.cells.slice(-1)) : [];
-    const endsSomeLog = (c: Cell): boolean =>
-        lastEntries.some((last) => last.index === c.index && last.term === c.term);
-    return m.log.cells.filter((c) => isWrite(c.short) || (c.short === noOp && endsSomeLog(c)));
+/** Whether a later attempt of the hands-on step has sent the same write again, by the time of the state `last`. */
+export function isSuperseded(last: Raft, entry: Cell): boolean {
+    const isRepeat = (c: Cell): boolean => c.index > entry.index && c.term === entry.term && c.short === entry.short;
+    return memberList(last).some((m) => m.log.cells.some(isRepeat));
+}
+
+/** Returns the writes in a server's log. A Raft log cannot be reset, so leaving out the writes of earlier attempts is
+ * what gives every attempt, and every later step, the same picture to start from. */
+export function visibleWrites(m: Member, last: Raft): Cell[] {
+    return m.log.cells.filter((c) => isWrite(c.short) && !isSuperseded(last, c));
 }
 
 export interface DrawnEntry extends Cell {
     unknown?: boolean; // True if a user's program has not reported the entry's contents.
-    repeats?: number; // the number of identical entries that share this slot
-}
-
-/** Merges consecutive identical entries, so that a repeated write does not push other writes out of the picture. The
- * entry at `separateIndex` is not merged with earlier ones. */
-export function mergeRepeats(entries: readonly Cell[], separateIndex = 0): DrawnEntry[] {
-    const merged: DrawnEntry[] = [];
-    for (const entry of entries) {
-        const previous = merged.at(-1);
-        if (previous?.short === entry.short && previous.term === entry.term && entry.index !== separateIndex)
-            merged[merged.length - 1] = { ...entry, repeats: (previous.repeats ?? 1) + 1 };
-        else merged.push(entry);
-    }
-    return merged;
 }
 
 /** Returns the servers that have the given write on disk. If the write was repeated, only its newest entry counts. */

@@ -14,7 +14,7 @@
     import { isDown, listClusters, participantStatus } from '../scene';
     import { isCoordinator, type TwoPhaseState } from '../two-phase-commit';
 
-    let { state: s, at, width, height, show }: PictureProps<TwoPhaseState> = $props();
+    let { state: s, at, width, height, show, asking }: PictureProps<TwoPhaseState> = $props();
     const { font } = $derived(pictureScale(width, height));
     const narrow = $derived(isNarrow(width));
     const margin = $derived(narrow ? 3 : 20);
@@ -23,6 +23,11 @@
     const entryHeight = $derived(font * 1.6);
     const logTop = $derived(height - 10 - verdicts.length * entryHeight);
     const { proposals, flights: copies, elections } = $derived(s.decisionLog);
+
+    // The word COMMIT and its color would answer the chapter's question.
+    const reveal = (text: string): string => (asking ? text.replace('COMMIT', 'decision') : text);
+    const revealRow = (row: Row): Row =>
+        asking && row.tone === 'good' ? { ...row, label: reveal(row.label), tone: 'request' } : row;
 
     /** Returns the record of the decision to commit, if this node has one. */
     function commitRecord(d: Database): { event: number } | undefined {
@@ -73,6 +78,7 @@
                         : `${trip.step === 'copy' && trip.outcome === 'COMMIT' ? 'copy' : 'propose'} ${trip.outcome}`,
                 tone: trip.outcome === 'COMMIT' ? 'good' : 'warning',
                 subject: trip.outcome === 'COMMIT' ? 'replication' : 'proposals',
+                state: trip.step === 'copy' && trip.outcome === 'COMMIT' && !isDown(s, trip.to) ? 'copied' : '',
             })),
         ];
     }
@@ -111,7 +117,7 @@
         <SequenceDiagram
             title={coordinator?.replicated ? 'Decision in three Raft logs' : 'Decision on one disk'}
             columns={databases.map(column)}
-            rows={databases.flatMap((d) => [...messageRows(d), ...actionRows(d)])}
+            rows={databases.flatMap((d) => [...messageRows(d), ...actionRows(d)]).map(revealRow)}
             expectedRows={13}
             {box}
             {at}
@@ -126,7 +132,7 @@
                 {@const outcome = loggedOutcomes(d)[position]}
                 <g
                     class="entry"
-                    class:commit={outcome === 'COMMIT'}
+                    class:commit={outcome === 'COMMIT' && !asking}
                     class:final={isFinal && position === 0}
                     class:ignored={isFinal && position > 0}
                     transform="translate({box.x + slot * (k + 0.5)} {logTop + position * entryHeight})"
@@ -135,7 +141,7 @@
                     <rect x={2 - slot / 2} width={slot - 4} height={entryHeight - 3} rx="3" />
                     {#if outcome}
                         <text y={font * 1.05} font-size={smallFont} text-anchor="middle"
-                            ><tspan>{outcome}</tspan>{isFinal && !narrow ? ` ${verdict}` : ''}</text
+                            ><tspan>{reveal(outcome)}</tspan>{isFinal && !narrow ? ` ${verdict}` : ''}</text
                         >
                     {/if}
                 </g>
