@@ -141,7 +141,7 @@ it('draws settings before their test, and then the requirement that failed', asy
     await chooseDesign(page, ['fanout=4', 'messages=12', 'sync_ms=0']);
     await button(page, 'Test my design').click();
     await verdict(page, 'stayed stale');
-    await page.getByRole('figure', { name: 'At the deadline' }).locator('svg', { hasText: '1 stale' }).waitFor();
+    await page.getByRole('figure', { name: 'At the deadline' }).locator('.picture', { hasText: '1 stale' }).waitFor();
     expect(complaints).toEqual([]);
 });
 
