@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { drawFrames, labelsIn, playLab } from './played-lab';
 
-const seed = process.env.ORRERY_SEED ?? 7;
+const seed = 7; // Later steps draw random outcomes, whose labels could differ with another seed.
 const labs = JSON.parse(
     execFileSync(join(process.env.ORRERY_BIN ?? '', 'orrery'), ['labs', '--json'], { encoding: 'utf8' }),
 ) as { name: string; hands_on: { values: string[] } }[];

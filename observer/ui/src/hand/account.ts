@@ -13,7 +13,6 @@ export interface Trip {
     halfway?: boolean; // Its message was waiting between the two places, so the flight begins there.
     toward?: string; // The arrow bows toward this place, such as the center of a ring, instead of finding its own way.
     stressed?: boolean; // The arrow stays thick among many.
-    fleeting?: boolean; // Among many, the arrow disappears after its flight.
     lost?: boolean; // The arrow ends in a cross before it arrives.
 }
 

@@ -185,7 +185,6 @@ export function explain(h: Happening, s: State): Explanation {
             hue: hueOf(message),
             step: 'send',
             held: true,
-            fleeting: true,
         };
         return { trips: [trip] };
     }
