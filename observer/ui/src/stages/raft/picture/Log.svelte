@@ -61,16 +61,12 @@
                     >
                 {:else if layout.small}
                     <text class="write" x="4" y={height / 2 + 4.5} font-size="13">{write}</text>
-                    <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end"
-                        >{term}</text
-                    >
+                    <text class="term" x={width - 4} y={height / 2 + 4.5} font-size="12" text-anchor="end">{term}</text>
                 {:else}
                     <text class="write" x={width / 2} y={height * 0.47} font-size={height * 0.4} text-anchor="middle"
                         >{write}</text
                     >
-                    <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle"
-                        >{term}</text
-                    >
+                    <text class="term" x={width / 2} y={height * 0.84} font-size="15" text-anchor="middle">{term}</text>
                 {/if}
             {:else if i === 0 && !layout.small && !layout.low}
                 <text x={width / 2} y={height / 2 + 5} font-size="16" text-anchor="middle">log</text>
