@@ -81,7 +81,7 @@ def strict_mode_fails_and_the_failure_can_be_replayed():
     output = orrery(f"{test} --strict --no-shrink --record strict.orr -- {raft}", 1, variants=bug)
     expect("{cleared vote} cleared the vote.*This may be harmless", output)
     expect("{cleared vote} cleared the vote", orrery("check strict.orr", 1))
-    expect("{cleared vote}", orrery(re.search(r"debug strict.orr e\d+ -- .*", output)[0], 0, variants=bug))
+    expect("match the recording", orrery(re.search(r"debug strict.orr e\d+ -- .*", output)[0], 0, variants=bug))
     expect("{cleared vote} cleared the vote", orrery(re.search(r"try mit-raft-election .*--seed .*", output)[0], 1, variants=bug))
 
 
@@ -106,6 +106,7 @@ def logging_does_not_change_the_run():
 
 def unwritten_parts_are_named():
     raft = lay_out(2020)
+    edit(raft / "edition.go", "../labrpc", "somewhere/src/labrpc")
     edit(raft / "edition.go", r"rf.persister.SaveRaftState\(state\)", "")
     expect("not ready for mit-raft-persistence yet", orrery(f"try mit-raft-persistence -- {raft}", 3))
     expect("has no Snapshot method", orrery(f"try mit-raft-snapshots -- {raft}", 2))

@@ -88,9 +88,13 @@ func envelope(dest string, body []byte) []byte {
 
 func send(dest string, body []byte) { writeAfterSaves(&stdout, envelope(dest, body)) }
 
-func report(event object) {
-	writeAfterSaves(annotations, fmt.Appendf(nil, "@event %s\n", toJSON(event)))
-}
+func annotation(event object) []byte { return fmt.Appendf(nil, "@event %s\n", toJSON(event)) }
+
+func report(event object) { writeAfterSaves(annotations, annotation(event)) }
+
+// reportFinding does not wait for a Save, because a crash cannot undo a mistake. The event then
+// belongs to the step that made the mistake, where `orrery debug` stops.
+func reportFinding(event object) { annotations.Write(annotation(event)) }
 
 func answer(request message, reply object) {
 	reply["type"], reply["in_reply_to"] = request.Body.Type+"_ok", request.Body.MsgID

@@ -45,7 +45,7 @@ var (
 func violate(event object) {
 	if !violated {
 		violated, event["type"] = true, "lab_violation"
-		report(event)
+		reportFinding(event)
 	}
 }
 

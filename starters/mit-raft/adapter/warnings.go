@@ -42,7 +42,7 @@ func warn(line, summary, rule string, basis ...*guess) {
 	}
 	if !warnedLines[line] {
 		warnedLines[line] = true
-		report(object{"type": "lab_warning", "place": line, "summary": summary, "details": rule})
+		reportFinding(object{"type": "lab_warning", "place": line, "summary": summary, "details": rule})
 	}
 }
 

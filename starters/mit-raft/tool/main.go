@@ -95,7 +95,7 @@ func (b *build) moduleFlags() []string {
 }
 
 // compile returns the module, or an error with the compiler's own words.
-func compile(s *solution, adapter, work string, instrumented bool) ([]byte, error) {
+func compile(s *solution, adapter, work, tags string, instrumented bool) ([]byte, error) {
 	b := &build{s, work, map[string]string{}}
 	b.addAdapter(adapter)
 	for _, f := range s.files {
@@ -104,8 +104,7 @@ func compile(s *solution, adapter, work string, instrumented bool) ([]byte, erro
 		}
 	}
 	overlay, module := filepath.Join(work, "overlay.json"), filepath.Join(work, "raft.wasm")
-	// With the appengine tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
-	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", "appengine",
+	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", tags,
 		"-overlay", overlay, "-o", module}, b.moduleFlags()...)
 	text, err := json.Marshal(map[string]any{"Replace": b.overlay})
 	check(err)
@@ -143,9 +142,12 @@ func main() {
 	}
 	adapter, work := os.Args[1], os.Args[3]
 	s := readSolution(os.Args[2])
-	module, err := compile(s, adapter, work, true)
+	module, err := compile(s, adapter, work, "", true)
+	if err != nil { // With this tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
+		module, err = compile(s, adapter, work, "appengine", true)
+	}
 	if err != nil { // Only the errors of a build without the inserted calls are certainly the solution's.
-		module, err = compile(s, adapter, work, false)
+		module, err = compile(s, adapter, work, "", false)
 		check(err)
 		fmt.Fprintln(os.Stderr, "Orrery could not instrument your Raft, so it will find fewer races and give no warnings.")
 	}

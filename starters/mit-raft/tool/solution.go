@@ -77,6 +77,8 @@ func (s *solution) resolve(importer *sourceFile, spec *ast.ImportSpec) string {
 		folder = filepath.Join(filepath.Dir(importer.path), imported)
 	case exists(filepath.Join(gobuild.Default.GOROOT, "src", imported)):
 		return ""
+	case path.Base(path.Dir(imported)) == "src": // The lab's src folder lay somewhere below GOPATH.
+		folder = filepath.Join(filepath.Dir(s.raftFolder), path.Base(imported))
 	}
 	if !exists(folder) {
 		return ""
