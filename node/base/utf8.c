@@ -25,7 +25,11 @@ size_t utf8_next(struct bytes text, uint32_t *point)
 
 bool utf8_valid(struct bytes text)
 {
-    for (size_t i = 0; i < text.len;) {
+    size_t i = 0;
+    /* Most text is ASCII, which can be checked eight bytes at a time. */
+    while (text.len - i >= 8 && !(get_u64(text.base + i) & UINT64_C(0x8080808080808080)))
+        i += 8;
+    while (i < text.len) {
         uint32_t point;
         size_t n =
             text.base[i] < 0x80 ? 1 : utf8_next(bytes_of(text.base + i, text.len - i), &point);

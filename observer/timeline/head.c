@@ -78,43 +78,59 @@ static int read_payload(struct event_head *head)
     return 0;
 }
 
+/* Joins the low seven bits of eight bytes. */
+static uint64_t join_septets(uint64_t x)
+{
+    x = (x & UINT64_C(0x007f007f007f007f)) | (x & UINT64_C(0x7f007f007f007f00)) >> 1;
+    x = (x & UINT64_C(0x00003fff00003fff)) | (x & UINT64_C(0x3fff00003fff0000)) >> 2;
+    return (x & UINT64_C(0x000000000fffffff)) | (x & UINT64_C(0x0fffffff00000000)) >> 4;
+}
+
+/* Works like wire_varint(), but reads eight bytes at once. Every event has two timestamps of up to
+ * nine bytes, and a loop over their bytes was most of the cost of reading its head. */
+static inline const uint8_t *read_long_varint(const uint8_t *at, const uint8_t *end,
+                                              uint64_t *value)
+{
+    if (end - at < WIRE_VARINT_MAX)
+        return wire_varint(at, end, value);
+    const uint64_t word = get_u64(at), last_bytes = ~word & UINT64_C(0x8080808080808080);
+    if (last_bytes) {
+        *value = join_septets(word & (last_bytes ^ (last_bytes - 1)));
+        return at + __builtin_ctzll(last_bytes) / 8 + 1;
+    }
+    uint64_t high = 0;
+    at = wire_varint(at + sizeof word, at + WIRE_VARINT_MAX, &high);
+    *value = join_septets(word) | high << 56;
+    return at;
+}
+
 int event_head_read(struct bytes event, struct event_head *head)
 {
+    enum { SEQ = 1, MONO_NS, WALL_NS, LAMPORT, INSTANCE, NUMBERS };
+    uint64_t numbers[NUMBERS] = {0};
     *head = (struct event_head){0};
     const uint8_t *at = event.base, *end = wire_end(event);
     struct wire_field f;
-    while (at < end) {
-        at = wire_next(at, end, &f);
-        if (!at)
-            return ERROR_MALFORMED;
+    /* A node writes these fields first and in this order. The second loop accepts any order. */
+    for (uint32_t i = SEQ; i < NUMBERS && at && at < end; i++)
+        if (*at == (i << 3 | WIRE_VARINT))
+            at = read_long_varint(at + 1, end, &numbers[i]);
+    while (at && at < end && (at = wire_next(at, end, &f))) {
         if (f.number >= ORRERY__EVENT__BODY_START) {
             if (f.type != WIRE_BYTES)
                 return ERROR_MALFORMED;
             head->body = f.number;
             head->payload = f.bytes;
-        } else if (f.type == WIRE_VARINT) {
-            switch (f.number) {
-            case 1:
-                head->seq = f.value;
-                break;
-            case 2:
-                head->mono_ns = f.value;
-                break;
-            case 3:
-                head->wall_ns = wire_zigzag(f.value);
-                break;
-            case 4:
-                head->lamport = f.value;
-                break;
-            case 5:
-                head->instance = (uint32_t)f.value;
-                break;
-            default:
-                break;
-            }
+        } else if (f.type == WIRE_VARINT && f.number < NUMBERS) {
+            numbers[f.number] = f.value;
         }
     }
-    return head->body ? read_payload(head) : ERROR_MALFORMED;
+    head->seq = numbers[SEQ];
+    head->mono_ns = numbers[MONO_NS];
+    head->wall_ns = wire_zigzag(numbers[WALL_NS]);
+    head->lamport = numbers[LAMPORT];
+    head->instance = (uint32_t)numbers[INSTANCE];
+    return at && head->body ? read_payload(head) : ERROR_MALFORMED;
 }
 
 struct bytes trace_body(struct bytes payload)

@@ -23,13 +23,12 @@ bool entry_read_message(const struct entry *e, struct message *into)
         if (!wire_take(&recipients, &to))
             to = wire_number(e->head.payload, SEND_TO);
     }
-    struct bytes m = wire_bytes(e->head.payload, sent ? SEND_BODY : RECEIVE_BODY);
-    *into = (struct message){sent ? e->node : e->head.peer,
-                             (uint32_t)to,
-                             wire_bytes(m, 1),
-                             wire_bytes(m, 2),
-                             wire_bytes(m, 3),
-                             wire_bytes(m, 4)};
+    struct wire m = wire_of(wire_bytes(e->head.payload, sent ? SEND_BODY : RECEIVE_BODY));
+    *into = (struct message){.from = sent ? e->node : e->head.peer, .to = (uint32_t)to};
+    struct bytes *const fields[] = {&into->src, &into->dest, &into->type, &into->body};
+    for (struct wire_field f; wire_step(&m, &f) > 0;)
+        if (f.type == WIRE_BYTES && f.number <= sizeof fields / sizeof *fields)
+            *fields[f.number - 1] = f.bytes;
     return true;
 }
 
