@@ -17,6 +17,8 @@ struct lost_value {
 bool set_find_lost_value(const struct run *r, uint32_t n, struct lost_value *into);
 /* Follows a lost value through the run. The account takes over `lost->evidence`. */
 void account_add_lost_value(struct account *a, struct run *r, const struct lost_value *lost);
+/* Adds the messages that can have influenced the account's steps, and says so in its caption. */
+void account_add_causal_past(struct account *a);
 /* Returns the event in which the node sent its reply to the operation, or 0. */
 uint64_t call_reply_event(struct timeline *t, const struct call *c);
 
