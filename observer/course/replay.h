@@ -42,6 +42,9 @@ struct replay {
  * the step in which the program recovers. Returns false and sets `why` if there is none. Call
  * replay_free() in either case. */
 bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why, size_t why_size);
+/* Returns the target step, or, if that step handles a reply from the disk, the step that began the
+ * series of disk requests. */
+size_t replay_find_trigger(const struct replay *r);
 void replay_free(struct replay *r);
 
 enum replay_launcher { REPLAY_NO_LAUNCHER, REPLAY_PYTHON, REPLAY_NODE };

@@ -238,16 +238,23 @@ static bool sends_disk_request(const struct replay *r, const struct replay_step 
     return false;
 }
 
+size_t replay_find_trigger(const struct replay *r)
+{
+    size_t trigger = r->target;
+    int64_t id;
+    for (size_t i = r->target; i > r->incarnation && i + RELATED_STEPS_MAX > r->target; i--) {
+        if (!read_disk_message(r->steps[trigger].input.line, "src", "in_reply_to", &id))
+            break;
+        if (sends_disk_request(r, &r->steps[i - 1], id))
+            trigger = i - 1;
+    }
+    return trigger;
+}
+
 /* A node decides before it writes to its disk, but reports the decision only afterward. */
 static void include_disk_requests(struct replay *r)
 {
-    int64_t id;
-    for (size_t i = r->target; i > r->incarnation && i + RELATED_STEPS_MAX > r->target; i--) {
-        if (!read_disk_message(r->steps[r->first_related].input.line, "src", "in_reply_to", &id))
-            break;
-        if (sends_disk_request(r, &r->steps[i - 1], id))
-            r->first_related = i - 1;
-    }
+    r->first_related = replay_find_trigger(r);
     r->after_disk = r->first_related < r->target;
 }
 

@@ -4,7 +4,6 @@
 
 #include "base/lines.h"
 #include "base/must.h"
-#include "base/now.h"
 #include "base/roster.h"
 #include "base/wire.h"
 #include "runs/runs.h"
@@ -135,10 +134,11 @@ static void list_fault(void *ctx, const char *description)
 }
 
 static void run_until_done(struct player *p, const struct try_options *o, nsec until,
-                           uint64_t give_up_ns)
+                           uint64_t steps_max)
 {
+    const struct sim_programs *programs = p->session_options.programs;
     nsec now = 0, last = until ? until : o->duration + o->recovery + overdue;
-    while (!p->done && now < last && (!give_up_ns || now_awake() < give_up_ns)) {
+    while (!p->done && now < last && (!steps_max || programs->steps < steps_max)) {
         session_advance(p->session, NSEC_NEVER);
         now = cluster_now(session_cluster(p->session));
         if (!p->done)
@@ -161,6 +161,7 @@ static void describe_failure(struct player *p, const struct report_property *fai
     struct entry e;
     (void)snprintf(c->property, sizeof c->property, "%s", failure->name);
     buf_printf(&c->signature, "%s %s", failure->name, failure->pattern ? failure->pattern : "");
+    c->extent.messages = check_report(c->check)->servers.sent;
     for (uint32_t i = 0; i < failure->n_events; i++) {
         if (!timeline_get(t, failure->events[i], &e))
             continue;
@@ -223,6 +224,7 @@ static void player_init(struct player *p, struct try_case *c, const struct try_o
                                                   .ready = record_startup_failure,
                                                   .ctx = p};
     programs->worst = STEP_DONE;
+    programs->steps = 0;
 }
 
 static void player_free(struct player *p)
@@ -251,7 +253,7 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
     struct session *session = session_detached(&p.session_options, why, sizeof why);
     if (session) {
         subscribe_to_session(&p, session);
-        run_until_done(&p, o, options->until, options->give_up_ns);
+        run_until_done(&p, o, options->until, options->steps_max);
         decide_verdict(&p, options->explain);
         if (options->finished)
             options->finished(options->ctx, c, session_timeline(session));
@@ -260,6 +262,7 @@ void try_case_run(struct try_case *c, const struct try_options *o, struct sim_pr
         (void)snprintf(c->refusal, sizeof c->refusal, "%s", why);
     }
     c->worst = programs->worst;
+    c->steps = programs->steps;
     player_free(&p);
 }
 

@@ -12,6 +12,7 @@ struct try_extent {
     nsec violation;      /* The last event that the checker cites before the clients stop. */
     nsec last_request;   /* Final reads do not count. */
     uint32_t operations; /* All operations that ran have lower indexes than this. */
+    uint64_t messages;   /* Among the nodes and the services, in the whole run. */
     uint32_t cited[FINDING_EVENTS_MAX], n_cited; /* The indexes of the cited operations. */
 };
 
@@ -39,14 +40,15 @@ struct try_case {
     struct buf fatal;    /* Why the program could not continue; empty if it could. */
     char refusal[600];   /* Why the simulator could not run the test; "" if it could. */
     enum step_end worst; /* The most severe outcome of any step of the program. */
+    uint64_t steps;      /* The work that the test took, as sim_programs.steps counts it. */
 };
 
 struct try_case_options {
     const char *recording; /* The path to save a recording to, or NULL. */
     bool explain;          /* Trace failures back to their causes. */
-    /* The now_awake() time at which to stop the test, or 0 for no deadline. A test that is stopped
+    /* The number of steps after which to stop the test, or 0 for no limit. A test that is stopped
      * early is inconclusive. */
-    uint64_t give_up_ns;
+    uint64_t steps_max;
     nsec until;  /* The simulated time at which to stop the test, or 0. It can still fail. */
     bool output; /* Keep what the programs write to stdout. */
     /* Called with the verdict while the timeline is still open. It may be NULL. */
@@ -66,21 +68,5 @@ const char *try_case_watch(struct runs *runs, const struct try_options *o,
                            struct sim_programs *programs,
                            void (*finished)(const struct try_case *c, const char *recording),
                            char *why, size_t why_size);
-
-/* A minimized version of a failing test. Do not move this struct, because it contains pointers to
- * its own fields. */
-struct try_shrunk {
-    struct try_options options;
-    struct buf operations, faults;
-    char length[40];
-    uint32_t runs;
-    bool out_of_time;
-};
-
-/* Minimizes a failing test. It removes faults, operations and nodes, and keeps each removal only if
- * the test still fails like `failure`. */
-void try_shrink(struct try_shrunk *s, const struct try_options *o, struct sim_programs *programs,
-                const struct try_case *failure);
-void try_shrunk_free(struct try_shrunk *s);
 
 #endif

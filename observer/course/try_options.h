@@ -6,7 +6,7 @@
 #include "cluster/cluster.h"
 #include "sim/campaign/nemesis.h"
 
-enum { TRY_NODES_MAX = 200, TRY_SETTINGS_MAX = 48 };
+enum { TRY_NODES_MAX = 200, TRY_SETTINGS_MAX = 48, TRY_SHRINK_STEPS = 80000 };
 
 /* The options of a test, with all defaults filled in. The struct does not own its strings, so it is
  * safe to copy. */
@@ -63,6 +63,7 @@ struct try_options {
     uint64_t seeds; /* The number of seeds to run, or 0 if --seeds was not given. */
     uint32_t jobs;  /* The number of workers. 0 means one per processor. */
     bool no_shrink;
+    uint32_t shrink_steps; /* The budget for shrinking (see try_shrink_steps()), or 0. */
     bool sandbox; /* The run has no end and no planned faults, and the user sends the requests. */
 };
 
@@ -100,6 +101,12 @@ static inline uint32_t try_count(uint64_t count)
     return count < UINT32_MAX ? (uint32_t)count : UINT32_MAX;
 }
 
+/* Returns how many steps the search of short runs may take. Shrinking gets as many again. */
+static inline uint64_t try_shrink_steps(const struct try_options *options)
+{
+    return options->shrink_steps ? options->shrink_steps : TRY_SHRINK_STEPS;
+}
+
 /* These functions parse the flags that `orrery try` and `orrery maelstrom test` share. On failure,
  * they return false and set `why`. */
 bool try_parse_names(struct try_options *options, const char *names, char *why, size_t why_size);
@@ -109,6 +116,8 @@ bool try_parse_availability(struct try_options *options, const char *text, char 
                             size_t why_size);
 bool try_options_check(const struct try_options *options, char *why, size_t why_size);
 
+/* Returns whether the settings select operations or stop the clients early, as shrinking does. */
+bool try_options_are_shrunk(const struct try_options *options);
 /* Returns the node names in the format that roster_parse() reads. */
 const char *try_node_names(const struct try_options *options);
 /* Returns the enabled faults that can have an effect. A single node has no network faults. */

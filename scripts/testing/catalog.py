@@ -288,6 +288,8 @@ class Catalog:
             yield Test("assignments/commands", [sys.executable, "-B", script, "Commands"], Suite.EXTENDED, Load.HEAVY)
         for script in self.find("tests/assignments/seeing.py"):
             yield Test("assignments/seeing", [sys.executable, "-B", script], Suite.EXTENDED, Load.COMPILES)
+        for script in self.find("tests/assignments/shrinking.py"):
+            yield Test("assignments/shrinking", [sys.executable, "-B", script], Suite.EXTENDED, Load.COMPILES)
         check: list[str | Path] = [sys.executable, "-B", self.root / "tests/assignments/check.py", self.orrery]
         for file in self.find("assignments/*/assignment.yaml"):
             name = file.parent.name

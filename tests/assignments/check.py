@@ -61,7 +61,7 @@ class Checker:
         self.report(result["verdict"] == "proven", f"{argument or 'the solution'} passes", result)
 
     def fails(self, argument: str, scenario: str, phrase: str) -> None:
-        # Shrinking has a time limit, so its result would depend on the machine's load.
+        # Shrinking takes far longer than finding the failure.
         flags = [] if self.options.shrink else ["--no-shrink"]
         if self.options.margin:
             results = [self.run(argument, *flags, *select(f"{scenario.split()[0]} {seed + 1}")) for seed in range(self.options.margin)]

@@ -192,13 +192,22 @@ void try_report_print_repeat(const char *introduction, const struct try_options 
     buf_free(&line);
 }
 
+void try_report_print_verdict(const struct check *c)
+{
+    const struct report *r = check_report(c);
+    struct buf text = {0};
+    if (!r || !r->n_properties || r->properties[0].verdict != VERDICT_REFUTED)
+        return;
+    buf_printf(&text, "The %s check failed: %s.", r->properties[0].name, r->properties[0].summary);
+    putchar('\n');
+    print_wrapped(buf_bytes(&text), 0);
+    buf_free(&text);
+}
+
 void try_report_print_shrunk_result(const struct check *c, const struct try_options *o)
 {
     const struct report *r = check_report(c);
-    bool shrunk = false, lacks_progress = false;
-    for (size_t i = 0; i < o->n_settings; i++)
-        shrunk |= strncmp(o->settings[i], "only=", strlen("only=")) == 0 ||
-                  strncmp(o->settings[i], "time_limit_ms=", strlen("time_limit_ms=")) == 0;
+    bool lacks_progress = false;
     for (uint32_t i = 0; r && i < r->n_properties; i++) {
         if (r->properties[i].verdict != VERDICT_UNKNOWN)
             continue;
@@ -206,7 +215,7 @@ void try_report_print_shrunk_result(const struct check *c, const struct try_opti
             return;
         lacks_progress = true;
     }
-    if (shrunk && lacks_progress && check_verdict(c) == VERDICT_UNKNOWN)
+    if (try_options_are_shrunk(o) && lacks_progress && check_verdict(c) == VERDICT_UNKNOWN)
         printf("No check failed, so the failure no longer occurs here. A shrunk test is often too "
                "small for every\nkind of operation to succeed, so run the full test next.\n");
 }

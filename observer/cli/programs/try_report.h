@@ -13,6 +13,9 @@ void try_report_print(const struct check *c);
 void try_report_print_replay(const struct check *c, const char *recording);
 /* Prints the introduction and, below it, the command that runs the test `o`. */
 void try_report_print_repeat(const char *introduction, const struct try_options *o);
+/* Repeats the first failed check in one sentence, so that the verdict is still on the screen after
+ * the suggested commands. Prints nothing if no check has failed. */
+void try_report_print_verdict(const struct check *c);
 /* Says that a fix worked if a shrunk test is inconclusive only for its lack of progress. */
 void try_report_print_shrunk_result(const struct check *c, const struct try_options *o);
 /* Appends the report as members of a JSON object, without the enclosing braces: "verdict",

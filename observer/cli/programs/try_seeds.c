@@ -4,8 +4,8 @@
 #include "cli/programs/log.h"
 #include "cli/programs/try_leads.h"
 #include "cli/programs/try_report.h"
-#include "course/try_case.h"
 #include "course/try_notice.h"
+#include "course/try_shrink.h"
 #include "sim/program/program_file.h"
 
 #include "base/lines.h"
@@ -234,13 +234,23 @@ static int check_seed_is_deterministic(struct campaign *c, uint64_t seed, struct
 
 /* --- a failure --- */
 
-static void put_failure_json(const struct campaign *c, const struct try_options *o,
-                             const struct try_case *result, const char *recording)
+static void put_command_json(const char *key, const struct try_options *o, struct buf *into)
 {
-    struct buf text = {0}, replay = {0};
-    try_repeat_print(cli_invocation(), o, &replay);
-    buf_printf(&text, "\"seed\":%" PRIu64 ",\"nodes\":%u,\"replay\":", o->seed, o->nodes);
-    text_json(buf_bytes(&replay), &text);
+    struct buf command = {0};
+    try_repeat_print(cli_invocation(), o, &command);
+    buf_printf(into, ",\"%s\":", key);
+    text_json(buf_bytes(&command), into);
+    buf_free(&command);
+}
+
+static void put_failure_json(const struct campaign *c, const struct try_options *whole,
+                             const struct try_options *o, const struct try_case *result,
+                             const char *recording)
+{
+    struct buf text = {0};
+    buf_printf(&text, "\"seed\":%" PRIu64 ",\"nodes\":%u", whole->seed, o->nodes);
+    put_command_json("replay", o, &text);
+    put_command_json("original_replay", whole, &text);
     buf_printf(&text, ",\"recording\":");
     text_json(bytes_str(recording), &text);
     buf_printf(&text, ",\"started\":%s,", result->started ? "true" : "false");
@@ -248,7 +258,6 @@ static void put_failure_json(const struct campaign *c, const struct try_options 
     put_json_start(c);
     buf_append(c->json, buf_bytes(&text));
     buf_free(&text);
-    buf_free(&replay);
 }
 
 static uint64_t count_operations(const struct try_case *c)
@@ -280,24 +289,36 @@ static void print_tally(uint64_t seeds, int failed)
            failed);
 }
 
+static void print_shrinking(const struct try_shrunk *s, const struct try_case *original,
+                            const struct try_case *result)
+{
+    const struct try_options *o = &s->options;
+    const uint64_t n = count_operations(result);
+    if (s->from_short_run)
+        printf("A shorter run fails in the same way, so this report describes that run.\n");
+    printf("After shrinking, the test has %u node%s and %" PRIu64 " operation%s", o->nodes,
+           o->nodes == 1 ? "" : "s", n, n == 1 ? "" : "s");
+    if (n < count_operations(original))
+        printf(" instead of %" PRIu64, count_operations(original));
+    printf(".\n");
+    if (s->out_of_steps)
+        printf("Shrinking ran out of steps. To shrink further, add --shrink-steps %" PRIu64 ".\n",
+               4 * try_shrink_steps(o));
+}
+
 static void print_failure(const struct try_shrunk *s, const struct try_case *original,
                           const struct try_case *result, const struct run_report *report)
 {
-    const struct try_options *o = &s->options;
-    uint64_t n = count_operations(result);
-    if (s->runs > 0) {
-        printf("Shrinking %s. The test now has %u node%s and %" PRIu64 " operation%s",
-               s->out_of_time ? "reached its time limit" : "is complete", o->nodes,
-               o->nodes == 1 ? "" : "s", n, n == 1 ? "" : "s");
-        if (n < count_operations(original))
-            printf(" instead of %" PRIu64, count_operations(original));
-        printf(".\n");
-    }
+    if (s->runs > 0)
+        print_shrinking(s, original, result);
     print_faults(buf_bytes(&result->faults));
     putchar('\n');
     try_report_print(result->check);
     print_leads(report, result);
-    try_report_print_repeat("To run exactly this test again after a fix, run:", o);
+    try_report_print_repeat("To run exactly this test again after a fix, run:", &s->options);
+    if (s->from_short_run)
+        try_report_print_repeat("To repeat the seed that failed first, run:", report->options);
+    try_report_print_verdict(result->check);
 }
 
 static int report_failure(struct campaign *c, const struct try_case *original)
@@ -317,7 +338,7 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     record_run(c, &shrunk.options, &report, &result);
     int code = result.refusal[0] ? report_simulator_error(c, whole.seed, &result) : EXIT_RUN_FAILED;
     if (code == EXIT_RUN_FAILED && whole.json) {
-        put_failure_json(c, &shrunk.options, &result, recording);
+        put_failure_json(c, &whole, &shrunk.options, &result, recording);
     } else if (code == EXIT_RUN_FAILED) {
         print_failure(&shrunk, original, &result, &report);
         print_tally(whole.seed - c->options.seed + 1, 1);

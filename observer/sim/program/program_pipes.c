@@ -257,10 +257,25 @@ static void reset_or_start_process(struct sim_program *p, struct program_step *s
         (void)snprintf(step->why, sizeof step->why, "could not be started: %s.", strerror(error));
 }
 
+/* Every step needs two numbers, and printf() would take ten times as long to format them. */
+static void put_decimal(uint64_t number, struct buf *into)
+{
+    char digits[20];
+    size_t at = sizeof digits;
+    do {
+        digits[--at] = (char)('0' + number % 10);
+        number /= 10;
+    } while (number > 0);
+    buf_append(into, bytes_of(digits + at, sizeof digits - at));
+}
+
 void program_input_print(const struct program_input *in, bool first, struct buf *into)
 {
-    buf_printf(into, "{\"now\":%" PRIu64 ",\"wall\":%" PRId64, program_clock_us(in),
-               in->wall_ns / 1000);
+    const int64_t wall_us = in->wall_ns / 1000;
+    buf_append(into, bytes_str("{\"now\":"));
+    put_decimal(program_clock_us(in), into);
+    buf_append(into, bytes_str(wall_us < 0 ? ",\"wall\":-" : ",\"wall\":"));
+    put_decimal((uint64_t)(wall_us < 0 ? -wall_us : wall_us), into);
     if (first)
         buf_printf(into, ",\"seed\":%" PRIu64, in->seed);
     if (first && in->scheduling_rules)
@@ -325,8 +340,10 @@ static struct sim_programs *new_pipes(const char *const *argv, bool replay)
 {
     struct pipes *all = must_alloc(1, sizeof *all);
     (void)signal(SIGPIPE, SIG_IGN); /* Survive a write to a program that has exited. */
-    all->interface = (struct sim_programs){acquire_program, run_program_step,
-                                           return_program_to_pool, has_files, STEP_DONE};
+    all->interface = (struct sim_programs){.start = acquire_program,
+                                           .step = run_program_step,
+                                           .stop = return_program_to_pool,
+                                           .has_files = has_files};
     all->argv = argv;
     all->environment = program_environment(replay);
     return &all->interface;

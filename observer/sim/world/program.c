@@ -229,6 +229,7 @@ static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
                               .wake = NSEC_NEVER};
     if (has_setting(w, "clock_origins=true"))
         choose_clock_origins(n, &r);
+    programs->steps += STEPS_PER_START;
     saved->seed = n->program.seed;
     saved->empty_folder = w->saves_steps && !has_files(n);
 }
@@ -263,6 +264,7 @@ static void step_program(struct sim_node *n, struct bytes line)
                                      .line = line};
     struct program_step s = {.wake = NSEC_NEVER};
     w->options.programs->step(n->program.running, &in, &s);
+    w->options.programs->steps++;
     if (s.end == STEP_DONE)
         enforce_traffic_limits(n, line, &s);
     host_program_log(n->host, at, s.log);

@@ -45,7 +45,7 @@ enum step_end {
     STEP_UNSUPPORTED,
 };
 
-enum { STEP_WHY_MAX = 400 };
+enum { STEP_WHY_MAX = 400, STEPS_PER_START = 50 };
 
 /* The result of one step. Its buffers are valid until the next call for the same program. */
 struct program_step {
@@ -75,6 +75,8 @@ struct sim_programs {
 
     /* The simulator sets this to the most severe outcome of any step. */
     enum step_end worst;
+    /* The simulator adds 1 for each step of a program, and STEPS_PER_START for each start. */
+    uint64_t steps;
 };
 
 struct cluster;

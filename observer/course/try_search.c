@@ -1,0 +1,74 @@
+#include "course/try_search.h"
+
+#include "cluster/progress.h"
+
+static const nsec time_for_replies = 300 * NSEC_PER_MS;
+/* A shorter fault would rarely outlast an election timeout. */
+static const nsec shortest_interval = 600 * NSEC_PER_MS;
+enum { FEW_NODES = 3 }; /* In each replica group. */
+/* A program that hangs uses seconds in a single step, so such a run counts as this many steps. */
+enum { STEPS_PER_HANG = 25000 };
+
+/* The search tries these sizes in order. The last one keeps all nodes, because some bugs need more
+ * than three. */
+static const struct size {
+    nsec duration;
+    double share_of_rate;
+    bool keeps_nodes;
+    uint64_t seeds;
+} sizes[] = {
+    {1500 * NSEC_PER_MS, 0.25, false, 200},
+    {3000 * NSEC_PER_MS, 0.5, false, 100},
+    {3000 * NSEC_PER_MS, 0.5, true, 50},
+};
+enum { SIZES = sizeof sizes / sizeof *sizes };
+
+bool try_attempt(struct try_attempts *a, const struct try_options *o, nsec length,
+                 bool skips_recovery, struct try_case *c)
+{
+    progress("Shrinking the failure: attempt %u", ++a->runs);
+    try_case_run(
+        c, o, a->programs,
+        &(struct try_case_options){.steps_max = a->steps_left,
+                                   .until = skips_recovery ? length + time_for_replies : 0});
+    const uint64_t steps = c->steps + (c->worst >= STEP_STOPPED ? STEPS_PER_HANG : 0);
+    a->steps_left -= steps < a->steps_left ? steps : a->steps_left;
+    return c->verdict == VERDICT_REFUTED &&
+           bytes_equal(buf_bytes(&c->signature), buf_bytes(&a->failure->signature));
+}
+
+static struct try_options reduce_to(const struct try_options *o, const struct size *size)
+{
+    struct try_options small = *o;
+    const uint32_t few = FEW_NODES * (o->nemesis.groups ? o->nemesis.groups : 1);
+    if (!size->keeps_nodes && !o->names && o->nodes > few)
+        small.nodes = few;
+    if (o->nemesis.delay + size->duration < o->duration)
+        small.duration = o->nemesis.delay + size->duration;
+    small.rate = o->rate * size->share_of_rate;
+    /* A short run gets about as many faults as the original. */
+    const nsec interval = o->nemesis.interval / NSEC_PER_MS * (small.duration / NSEC_PER_MS) /
+                          (o->duration / NSEC_PER_MS) * NSEC_PER_MS;
+    if (o->nemesis.faults && o->nemesis.interval > shortest_interval)
+        small.nemesis.interval = interval > shortest_interval ? interval : shortest_interval;
+    return small;
+}
+
+bool try_search(struct try_attempts *a, const struct try_options *o, bool skips_recovery,
+                struct try_options *found, struct try_case *c)
+{
+    const size_t n = reduce_to(o, &sizes[0]).nodes < o->nodes ? SIZES : SIZES - 1;
+    *c = (struct try_case){0};
+    for (size_t i = 0; i < n; i++) {
+        /* Each size gets an equal share of the steps, and passes on what it does not use. */
+        const uint64_t reserved = a->steps_left - a->steps_left / (n - i);
+        const uint64_t seeds = sizes[i].seeds * try_shrink_steps(o) / TRY_SHRINK_STEPS;
+        *found = reduce_to(o, &sizes[i]);
+        for (found->seed = 1; found->seed <= seeds && a->steps_left > reserved; found->seed++) {
+            if (try_attempt(a, found, found->duration, skips_recovery, c))
+                return true;
+            try_case_free(c);
+        }
+    }
+    return false;
+}
