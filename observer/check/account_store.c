@@ -126,6 +126,20 @@ static void add_operation(struct account *a, const struct store_operation *o, bo
     a->essential = false;
 }
 
+/* A violation of linearizability cites operations on one key that no order explains. If they end
+ * with an acknowledged write and then a read, that read cannot have seen the write. */
+static bool ends_with_stale_read(const struct store_operation *all, uint32_t n)
+{
+    if (n < 2)
+        return false;
+    const struct store_operation *write = &all[n - 2], *read = &all[n - 1];
+    for (uint32_t i = 1; i < n; i++)
+        if (!all[i - 1].complete.ordinal || all[i - 1].complete.ordinal > all[i].invoke.ordinal)
+            return false;
+    return strncmp(write->request, "SET ", 4) == 0 && !*write->result &&
+           strncmp(read->request, "GET ", 4) == 0;
+}
+
 Orrery__Incident *account_of_store(struct timeline *t, const struct finding *f)
 {
     struct store_operation operations[OPERATIONS_MAX];
@@ -140,6 +154,9 @@ Orrery__Incident *account_of_store(struct timeline *t, const struct finding *f)
     struct account a = account_begin(t, f);
     for (uint32_t i = 0; i < f->n_events; i++)
         add_operation(&a, &operations[i], f->events[i] == last);
+    if (finding_is_about(f, "history/linearizable") &&
+        ends_with_stale_read(operations, f->n_events))
+        account_set(&a.incident->headline, "A read missed an acknowledged write");
     account_set(&a.incident->evidence->caption, "Each bar runs from a request to its reply.");
     return account_finish(&a);
 }

@@ -11,22 +11,32 @@
 
 /* These invariants apply to every protocol. */
 static const struct invariant process_invariants[] = {
-    {.name = "survival", .asks = "no process exits unless a command or an injected fault ends it"},
+    {.name = "survival",
+     .asks = "no process exits unless a command or an injected fault ends it",
+     .harm = "A node exited unexpectedly"},
     {0}};
 static const struct invariant history_invariants[] = {
-    {.name = "durability", .asks = "every acknowledged write survives a crash"},
+    {.name = "durability",
+     .asks = "every acknowledged write survives a crash",
+     .harm = "An acknowledged write was lost"},
     {.name = "linearizable",
      .by_absence = true,
-     .asks = "all nodes together behave like a single copy of the data"},
+     .asks = "all nodes together behave like a single copy of the data",
+     .harm = "Clients saw results that no single copy of the data could give"},
     {.name = "strict-serializable",
      .by_absence = true,
-     .asks = "transactions appear to run one at a time, in an order that respects real time"},
+     .asks = "transactions appear to run one at a time, in an order that respects real time",
+     .harm = "Transactions did not appear to run one at a time in real-time order"},
     {.name = "serializable",
      .by_absence = true,
-     .asks = "transactions appear to run one at a time, in some order"},
+     .asks = "transactions appear to run one at a time, in some order",
+     .harm = "Transactions did not appear to run one at a time"},
     {.name = "lifetimes",
-     .asks = "a key expires when its time to live is over, neither earlier nor later"},
-    {.name = "reads", .asks = "every read returns the result of the writes before it"},
+     .asks = "a key expires when its time to live is over, neither earlier nor later",
+     .harm = "A key expired at the wrong time"},
+    {.name = "reads",
+     .asks = "every read returns the result of the writes before it",
+     .harm = "A read did not reflect the writes before it"},
     {0}};
 static const struct {
     const char *name;

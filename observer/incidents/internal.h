@@ -144,6 +144,13 @@ const struct incident *losses_find_newest(const struct tracker *t);
 /* Appends a sentence that names the causes of the loss in `x`, if any are known. */
 void losses_describe_causes(const struct tracker *t, const struct incident *x, struct buf *into);
 
+/* The function below is defined in minimal_run.c. */
+struct finding;
+/* Returns an account of the violation in which every command is a step. It extends and consumes
+ * `evidence`, which is the checker's own account or NULL. */
+Orrery__Incident *account_of_minimal_run(struct tracker *t, const struct finding *f,
+                                         Orrery__Incident *evidence);
+
 /* The functions below are defined in violations.c. */
 struct violations *violations_new(bool bounded);
 void violations_free(struct violations *v);

@@ -151,6 +151,16 @@ static bool describe_program_failure(struct tracker *t, struct incident *x, cons
     return p && p->n_accounts > 0;
 }
 
+static const char *harm_of(const struct finding *f)
+{
+    const struct invariant *invariant;
+    const char *checker;
+    for (size_t i = 0; (invariant = check_invariant(i, &checker)); i++)
+        if (strcmp(checker, f->checker) == 0 && strcmp(invariant->name, f->invariant) == 0)
+            return invariant->harm;
+    return NULL;
+}
+
 static void describe_violation(struct tracker *t, struct incident *x, const struct finding *f)
 {
     const char *text = f->sentence;
@@ -160,12 +170,18 @@ static void describe_violation(struct tracker *t, struct incident *x, const stru
     if (describe_program_failure(t, x, f))
         return;
     Orrery__Incident *account = account_of_store(t->timeline, f);
+    if (timeline_info(t->timeline)->minimal)
+        account = account_of_minimal_run(t, f, account);
+    const char *harm = account && *account->headline ? account->headline : harm_of(f);
     if (account)
         attach_account(x, account);
     else
         add_evidence(t, x, f);
+    if (harm)
+        incident_result(x, STATE(FAILED), "%s", harm);
+    else
+        incident_result(x, STATE(FAILED), "The check %s/%s failed", f->checker, f->invariant);
     orrery__incident__free_unpacked(account, NULL);
-    incident_result(x, STATE(FAILED), "The check %s/%s failed", f->checker, f->invariant);
     if (*text)
         outlook_say(&x->outlook, STATE(FAILED), "%c%s.",
                     starts_with_name ? text[0] : toupper((unsigned char)text[0]), text + 1);

@@ -18,6 +18,7 @@ struct preset;       /* Defined in registry/preset.h. */
 struct wording;      /* Defined in registry/wording.h. */
 struct reason;       /* Defined in timeline/why/reason.h. */
 struct report;       /* Defined in check/report.h. */
+struct scenario;     /* Defined in registry/scenario.h. */
 struct timeline;     /* Defined in timeline/timeline.h. */
 struct figure;       /* Defined in figure/inner.h. */
 struct trial;        /* Defined in sim/campaign/trial.h. */
@@ -44,6 +45,9 @@ struct invariant {
     bool by_absence;
     /* A description of the invariant, for use when the `holds` text does not describe it. */
     const char *asks;
+    /* The heading of a violation, such as "A node voted twice in one term". It must be true of
+     * every violation. If it is NULL, the heading names the check. */
+    const char *harm;
 };
 
 /* Checks a protocol's invariants. It receives events in causal order, performs no I/O, and never
@@ -146,6 +150,8 @@ struct subject {
     const char *const *small;
     /* Generates random settings, phases and load for one trial. */
     void (*draw)(struct trial *t, struct random *r);
+    /* The runs to which `orrery explore` adds faults, or NULL. The last entry's name is NULL. */
+    const struct scenario *scenarios;
     /* The points at which trials crash nodes. In the last entry, `at` is NULL. */
     const struct crash_point *crash_points;
     /* Reads the cluster membership from an event or a node's view into `into`. Returns false if

@@ -236,6 +236,8 @@ class Catalog:
             for part, suite, done, last in (("more", Suite.EXTENDED, first, in_ci), ("last", Suite.EXHAUSTIVE, in_ci, total)):
                 if last > done:
                     yield Test(f"sim/{protocol}/{part}-seeds", [*sim, "--from", str(done + 1), "--seeds", str(last - done)], suite)
+            if self.find(f"observer/subjects/{protocol}/scenarios.c"):
+                yield Test(f"sim/{protocol}/explore", [self.orrery, "explore", protocol, "--jobs", "1"], Suite.EXHAUSTIVE)
             for words in map(str.split, self.pinned(protocol, "figure")):
                 suite = Suite.EXHAUSTIVE if words[0] in SLOW_FIGURES else Suite.EXTENDED
                 yield Test(f"sim/figure/{words[0]}", [self.orrery, "figure", *words], suite)

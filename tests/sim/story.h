@@ -43,7 +43,7 @@ static void check_story(const struct story *story)
         const Orrery__Incident *x = s.view.incidents->incidents[i];
         assert_false(story->harmless && x->state == ORRERY__INCIDENT__STATE__HARMED &&
                      !(story->false_positive && strcmp(x->state_label, "false positive") == 0));
-        assert_false(story->valid && strstr(x->headline, "The check"));
+        assert_false(story->valid && x->kind == ORRERY__INCIDENT__KIND__VIOLATION);
         for (size_t k = 0; k < x->n_steps; k++)
             if ((k == 0 || !*x->steps[k]->offset) && strstr(x->steps[k]->sentence, story->root))
                 s.view.incidents->focus = x->id;

@@ -1,4 +1,4 @@
-/* `orrery sim` and `orrery check` as they are typed: what they print, leave and return. */
+/* `orrery sim`, `explore` and `check` as they are typed: what they print, leave and return. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdbool.h>
@@ -337,11 +337,46 @@ static void histories_of_others_are_judged(void **state)
     }
 }
 
+static void exploring_gives_one_result_for_any_number_of_jobs(void **state)
+{
+    static char first[OUTPUT_MAX];
+    (void)state;
+    assert_int_equal(run("explore twopc --bug abort-alone --json --jobs 1"), 1);
+    memcpy(first, output, sizeof first);
+    assert_non_null(strstr(first, "\"check\":\"twopc/promise\""));
+    assert_int_equal(run("explore 2pc --bug abort-alone --json --jobs 3"), 1);
+    assert_string_equal(output, first);
+    assert_int_equal(run("explore twopc --bug abort-alone --faults 0"), 0);
+    assert_non_null(strstr(output, "No violation was found"));
+    assert_null(strstr(output, "proven"));
+}
+
+static void exploring_refuses_bad_input(void **state)
+{
+    static const char *const cases[][2] = {
+        {"explore", "needs a protocol"},
+        {"explore heartbeat", "quorum, raft, twopc"},
+        {"explore raft --bug nonsense", "nonsense"},
+        {"explore raft --set nonsense=1", "nonsense"},
+        {"explore twopc --set keeper=raft --set raft.heartbeat_ms=1", "too many to search"},
+        {"explore raft --faults 6", "from 0 to 5"},
+        {"explore raft --jobs 0", "from 1 to 64"},
+        {"explore quorum --bug confirm-early --record /nonexistent/x.orr", "/nonexistent/x.orr"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(run(cases[i][0]), 2);
+        assert_non_null(strstr(output, cases[i][1]));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(seeds_pass),
         cmocka_unit_test(one_seed_has_a_hash),
+        cmocka_unit_test(exploring_gives_one_result_for_any_number_of_jobs),
+        cmocka_unit_test(exploring_refuses_bad_input),
         cmocka_unit_test(extensions_of_the_processor_change_nothing),
         cmocka_unit_test(a_failure_can_be_replayed),
         cmocka_unit_test(protocols_survive_aimed_faults),

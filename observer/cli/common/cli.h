@@ -109,6 +109,8 @@ extern const struct opt new_opts[], assignments_opts[];
 int assignments_main(const struct cli_command *c, int argc, char **argv);
 int new_main(const struct cli_command *c, int argc, char **argv);
 int sim_main(const struct cli_command *c, int argc, char **argv);
+extern const struct opt explore_opts[];
+int explore_main(const struct cli_command *c, int argc, char **argv);
 int check_main(const struct cli_command *c, int argc, char **argv);
 int figure_main(const struct cli_command *c, int argc, char **argv);
 extern const struct opt model_opts[];

@@ -63,11 +63,13 @@ static _Noreturn void work(const struct campaign *c, uint64_t first, int fd)
 {
     for (uint64_t seed = first; seed < c->from + c->seeds; seed += c->jobs) {
         struct word w = {.seed = seed, .begins = true};
-        struct trial t;
+        struct trial t = {0};
         char why[256];
         put(fd, &w);
-        if (!trial_draw(&t, seed, &c->wish, why, sizeof why) ||
-            trial_run(&t, NULL, &w.outcome, why, sizeof why) != 0) {
+        if (c->run) {
+            c->run(c->ctx, seed);
+        } else if (!trial_draw(&t, seed, &c->wish, why, sizeof why) ||
+                   trial_run(&t, NULL, &w.outcome, why, sizeof why) != 0) {
             (void)fprintf(stderr, "orrery: %s\n", why);
             _exit(EXIT_REFUSED);
         }

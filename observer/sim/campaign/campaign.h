@@ -9,6 +9,8 @@ struct campaign {
     uint64_t from;
     uint64_t seeds;
     uint32_t jobs;
+    /* If set, a worker calls this instead of drawing a trial from the seed and running it. */
+    void (*run)(void *ctx, uint64_t seed);
     /* In the order of the seeds' ends; `o` as in trial_run(), or made up of how the worker died.
      * False: enough is known, the campaign ends. */
     bool (*done)(void *ctx, uint64_t seed, const struct outcome *o);

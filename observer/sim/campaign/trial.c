@@ -400,6 +400,10 @@ static void act_for_probe(void *run, const char *line)
 static void run_phases(struct run *run)
 {
     const struct trial *t = run->t;
+    if (t->scripted) {
+        run_plan(run, 0, t->end);
+        return;
+    }
     run->probe.world = run->world;
     run_plan(run, 0, t->calm);
     calm(run, t->restart_all);
@@ -439,7 +443,7 @@ static void judge(struct run *run)
                        events_max);
         fail(o, "cluster livelock", why);
     }
-    check_end(run->check, run->t->end + run->probe_took);
+    check_end(run->check, run->t->scripted ? 0 : run->t->end + run->probe_took);
     uint32_t n = check_findings(run->check, &all);
     for (uint32_t i = 0; i < n; i++) {
         char name[64];
@@ -511,7 +515,8 @@ static struct timeline *record(const struct trial *t, const struct setup *s, con
     options.info.nodes = t->nodes;
     options.info.seed = t->seed;
     options.info.simulated = 1;
-    options.info.line = line;
+    options.info.line = t->found_by ? (char *)(uintptr_t)t->found_by : line;
+    options.info.minimal = t->found_by != NULL;
     options.info.cluster = run_setup_describe(s->world.groups, s->world.n_groups, s->world.level,
                                               NULL, &s->world, s->world.older);
     options.info.base_latency_ns = options.info.cluster->base_latency_ns = s->world.base_latency;

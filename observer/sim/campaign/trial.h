@@ -54,6 +54,10 @@ struct trial {
     uint32_t delay_ms;           /* The delay that all links keep during that phase. */
     uint32_t added, first_added; /* How many servers are added at `added_at`, and the first ID. */
     nsec added_at;
+    /* The run consists of `faults` alone, without a calm phase, and ends with its last event. */
+    bool scripted;
+    /* If the run is a minimal counterexample, this is the command line that found it. */
+    const char *found_by;
 };
 
 /* What the user asked for goes before what is drawn. */

@@ -425,11 +425,21 @@ static void on_event(void *checker, const struct entry *e, int trace)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "regular", .holds = "no read was older than the last write acknowledged before it"},
-    {.name = "forward", .holds = "no read returned an older value than an earlier read"},
-    {.name = "confirmed", .holds = "every acknowledged write was stored on enough replicas"},
-    {.name = "siblings", .holds = "no read returned a value that had been replaced or deleted"},
-    {.name = "context", .holds = "every write used a context of its own key"},
+    {.name = "regular",
+     .holds = "no read was older than the last write acknowledged before it",
+     .harm = "A read missed an acknowledged write"},
+    {.name = "forward",
+     .holds = "no read returned an older value than an earlier read",
+     .harm = "A read went back in time"},
+    {.name = "confirmed",
+     .holds = "every acknowledged write was stored on enough replicas",
+     .harm = "A write was acknowledged before a quorum had stored it"},
+    {.name = "siblings",
+     .holds = "no read returned a value that had been replaced or deleted",
+     .harm = "A replaced or deleted value came back"},
+    {.name = "context",
+     .holds = "every write used a context of its own key",
+     .harm = "A write used the causal context of another key"},
     {0},
 };
 

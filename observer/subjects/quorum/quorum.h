@@ -4,6 +4,7 @@
 #define ORRERY_SUBJECTS_QUORUM_H
 
 #include "check/measure_inner.h"
+#include "registry/scenario.h"
 #include "registry/subject.h"
 #include "timeline/why/reason.h"
 
@@ -13,6 +14,7 @@ extern const struct narrator quorum_narrator;
 extern const struct checker quorum_checker;
 extern const struct wording quorum_wording;
 extern const struct preset quorum_preset;
+extern const struct scenario quorum_scenarios[];
 extern const struct measure quorum_measures[];
 extern const struct reason quorum_reasons[];
 void quorum_generate_trial(struct trial *t, struct random *r);

@@ -33,6 +33,7 @@ const struct subject subject_quorum = {
     .measures = quorum_measures,
     .figures = NATIVE_ONLY(figures),
     .draw = quorum_generate_trial,
+    .scenarios = quorum_scenarios,
     .reasons = quorum_reasons,
     .role = "coordinator",
     .role_field = "replica",

@@ -25,6 +25,7 @@ const struct subject subject_raft = {
     .figures = NATIVE_ONLY(figures),
     .reasons = raft_reasons,
     .draw = raft_generate_trial,
+    .scenarios = raft_scenarios,
     .voters = raft_parse_voters,
     .aliases = aliases,
     .first_step = "Try 'kill leader' and watch the other nodes elect a new leader.",

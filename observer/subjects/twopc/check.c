@@ -223,12 +223,25 @@ static void on_link_change(void *checker, uint32_t from, uint32_t to)
 }
 
 static const struct invariant invariants[] = {
-    {.name = "alike", .holds = "all participants of a transaction reached the same outcome"},
-    {.name = "promise", .holds = "a participant that voted yes stayed prepared until the decision"},
-    {.name = "sum", .holds = "the account balances added up to the expected total"},
-    {.name = "atomic", .holds = "no transaction committed after one of its commands had failed"},
-    {.name = "reset", .holds = "RESET ended the open transaction of its connection"},
-    {.name = "locks", .holds = "no lock outlived its transaction", .by_absence = true},
+    {.name = "alike",
+     .holds = "all participants of a transaction reached the same outcome",
+     .harm = "A transaction was both committed and aborted"},
+    {.name = "promise",
+     .holds = "a participant that voted yes stayed prepared until the decision",
+     .harm = "A participant did not honor its yes vote"},
+    {.name = "sum",
+     .holds = "the account balances added up to the expected total",
+     .harm = "The account balances did not add up"},
+    {.name = "atomic",
+     .holds = "no transaction committed after one of its commands had failed",
+     .harm = "A transaction committed although one of its commands had failed"},
+    {.name = "reset",
+     .holds = "RESET ended the open transaction of its connection",
+     .harm = "A transaction stayed open after RESET"},
+    {.name = "locks",
+     .holds = "no lock outlived its transaction",
+     .by_absence = true,
+     .harm = "A lock outlived its transaction"},
     {0},
 };
 

@@ -47,6 +47,7 @@ const struct subject subject_twopc = {
     .figures = NATIVE_ONLY(figures),
     .reasons = twopc_reasons,
     .draw = twopc_generate_trial,
+    .scenarios = twopc_scenarios,
     .crash_points = crash_points,
     .role = "participant",
     .role_field = "coordinator",

@@ -4,6 +4,7 @@
 #define ORRERY_SUBJECTS_TWOPC_H
 
 #include "check/measure_inner.h"
+#include "registry/scenario.h"
 #include "registry/subject.h"
 #include "timeline/why/reason.h"
 
@@ -14,6 +15,7 @@ extern const struct checker twopc_checker;
 extern const struct wording twopc_wording;
 extern const struct measure twopc_measures[];
 extern const struct preset twopc_preset;
+extern const struct scenario twopc_scenarios[];
 extern const struct reason twopc_reasons[];
 void twopc_generate_trial(struct trial *t, struct random *r);
 int figure_twopc(const struct figure_options *options);

@@ -1,0 +1,24 @@
+/* Reduces the run at which a search has stopped to the commands that its failure needs. */
+#ifndef ORRERY_SIM_EXPLORE_COUNTEREXAMPLE_H
+#define ORRERY_SIM_EXPLORE_COUNTEREXAMPLE_H
+
+#include "sim/explore/explore.h"
+
+struct counterexample {
+    struct trial trial; /* Each entry of its plan is one command. */
+    char check[64];     /* The check that fails, such as "raft/one-vote". */
+    char sentence[OUTCOME_WHY_MAX];
+    uint64_t messages; /* How many messages arrive at another node. */
+    bool needs_bug;    /* The same run passes without the injected bugs. */
+};
+
+/* Writes a file name for the recording, which differs between searches. */
+void counterexample_name(const struct exploration *x, char *name, size_t size);
+
+/* Ends the failed run as early as possible, drops every request and repair without which it still
+ * fails the same check, and records it at `path`. This takes a few dozen runs. Returns false and
+ * sets `why` if the recording cannot be created. Either way, free `c->trial` with trial_free(). */
+bool counterexample_record(const struct exploration *x, const char *path, struct counterexample *c,
+                           char *why, size_t why_size);
+
+#endif

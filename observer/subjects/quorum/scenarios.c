@@ -1,0 +1,41 @@
+/* The runs to which `orrery explore quorum` adds faults. The replicas are n1, n2 and n3. */
+#include "subjects/quorum/quorum.h"
+
+#define TIMING .partition_ms = 1500, .delay_ms = 600, .settle_ms = 1500
+
+const struct scenario quorum_scenarios[] = {
+    {.name = "Two writes and a read",
+     .servers = 3,
+     .faults = 2,
+     .requests = {{100, "do n1 ask SET x 1"}, {300, "do n1 ask SET x 2"}, {500, "do n3 ask GET x"}},
+     TIMING},
+    {.name = "Concurrent writes",
+     .servers = 3,
+     .faults = 1,
+     .requests = {{100, "do n1 ask SET x 1"},
+                  {200, "do n1 ask SET x 2"},
+                  {201, "do n1 ask SET x 3 CONTEXT 0"},
+                  {400, "do n3 ask SIBLINGS x"}},
+     TIMING},
+    {.name = "Writes to two keys with R=3 and W=1",
+     .servers = 3,
+     .faults = 1,
+     .settings = {"r=3", "w=1"},
+     .requests = {{100, "do n1 ask SET x 1"}, {200, "do n1 ask SET y 1"}, {300, "do n3 ask GET y"}},
+     TIMING},
+    {.name = "A write with W=3 and a spare server",
+     .servers = 4,
+     .faults = 1,
+     .settings = {"r=1", "w=3"},
+     .requests = {{100, "do n1 ask SET x 1"}},
+     TIMING},
+    {.name = "A read during a write, and a later read",
+     .servers = 3,
+     .faults = 1,
+     .requests = {{50, "do n1 ask SET x 1"},
+                  {200, "do n1 ask SET x 2"},
+                  {215, "do n1 ask GET x"},
+                  {400, "do n3 ask GET x"}},
+     TIMING},
+    {0},
+};

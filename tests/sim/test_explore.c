@@ -1,0 +1,209 @@
+/* Checks the search for the simplest failure, and the story of each counterexample. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "sim/state_folder.h"
+
+#include "incidents/incidents.h"
+#include "sim/explore/counterexample.h"
+
+#include <string.h>
+
+struct expectation {
+    const char *protocol, *bug;
+    uint32_t faults;
+    uint64_t messages_max;
+    const char *headline;
+    const char
+        *step; /* A part of the sentence that names a fault, or a request if there is none. */
+};
+
+static const struct expectation expectations[] = {
+    {"raft", "vote-not-persisted", 1, 5, "A node forgot an earlier vote", "cut the power to n1"},
+    {"raft", "commit-old-terms", 1, 15,
+     "A leader committed an entry that could still be overwritten", "isolated n1"},
+    {"raft", "no-election-restriction", 1, 45, "A leader lacked a committed entry", "isolated n1"},
+    {"raft", "log-not-synced", 1, 10, "A node lost an entry that it had reported as durable",
+     "cut the power to n1"},
+    {"raft", "local-reads", 1, 25, "A read missed an acknowledged write", "isolated n2"},
+    {"raft", "wall-clock", 1, 45, "A key expired at the wrong time", "wall clock of n1"},
+    {"twopc", "forget-vote", 1, 15, "A participant did not honor its yes vote",
+     "cut the power to n2"},
+    {"twopc", "tell-before-log", 1, 20, "The account balances did not add up",
+     "every sync on the disk of n1"},
+    {"twopc", "abort-alone", 1, 15, "A participant did not honor its yes vote", "cut n2 off"},
+    {"twopc", "commit-alone", 1, 15, "The account balances did not add up", "cut n2 off"},
+    {"twopc", "prepare-before-log", 1, 15, "A transaction was both committed and aborted",
+     "cut the power to n1"},
+    {"twopc", "never-ask", 1, 15, "A lock outlived its transaction", "cut n1 off"},
+    {"twopc", "commit-after-error", 0, 5,
+     "A transaction committed although one of its commands had failed", "sent INCRBY name 1"},
+    {"twopc", "reset-keeps-transaction", 0, 5, "A transaction stayed open after RESET",
+     "sent RESET"},
+    {"quorum", "no-overlap", 1, 10, "A read missed an acknowledged write", "isolated n1"},
+    {"quorum", "count-substitutes", 1, 10, "A write was acknowledged before a quorum had stored it",
+     "isolated n2"},
+    {"quorum", "plain-vectors", 0, 25, "A replaced or deleted value came back",
+     "sent SET x 3 CONTEXT 0"},
+    {"quorum", "reuse-actor", 1, 20, "A replaced or deleted value came back",
+     "cut the power to n1"},
+    {"quorum", "confirm-early", 0, 5, "A write was acknowledged before a quorum had stored it",
+     "sent SET x 1"},
+    {"quorum", "shared-context", 0, 15, "A write used the causal context of another key",
+     "sent SET y 1"},
+};
+
+static struct exploration *search(struct explore_request request)
+{
+    char why[600] = "";
+    struct exploration *x = explore_new(&request, why, sizeof why);
+    assert_string_equal(why, "");
+    while (!explore_is_over(x))
+        explore_step(x);
+    return x;
+}
+
+static bool fails(struct trial t, size_t n_flaws)
+{
+    char why[600];
+    struct outcome o;
+    t.n_flaws = n_flaws;
+    assert_int_equal(trial_run(&t, NULL, &o, why, sizeof why), 0);
+    return o.failed;
+}
+
+static bool shows_bug(const struct trial *t)
+{
+    return fails(*t, t->n_flaws) && !fails(*t, 0);
+}
+
+/* A request that the checker cites is an operation, whose step comes at the reply. */
+static bool tells_command(const Orrery__Incident *story, const struct entry *command)
+{
+    for (size_t i = 0; i < story->n_steps; i++)
+        if ((uint64_t)story->steps[i]->event == command->ordinal)
+            return true;
+    for (size_t i = 0; i < story->n_bands; i++)
+        if ((uint64_t)story->bands[i]->from_ns == command->head.mono_ns)
+            return true;
+    return false;
+}
+
+static void check_story(const char *path, const char *check, const struct expectation *expected)
+{
+    char why[600];
+    struct timeline *t = timeline_open(path, why, sizeof why);
+    assert_non_null(t);
+    Orrery__Incidents *all = incidents_of(t, INCIDENTS_CHECKED, 0);
+    size_t found = all->n_incidents;
+    for (size_t i = 0; i < all->n_incidents; i++) {
+        const Orrery__Incident *x = all->incidents[i];
+        assert_string_not_equal(x->headline, "Nothing changed");
+        if (x->evidence && strcmp(x->evidence->check, check) == 0)
+            found = i;
+    }
+    assert_true(found < all->n_incidents);
+    const Orrery__Incident *story = all->incidents[found];
+    assert_string_equal(story->headline, expected->headline);
+    bool named = false;
+    for (size_t i = 0; i < story->n_steps; i++)
+        named |= strstr(story->steps[i]->sentence, expected->step) != NULL;
+    assert_true(named);
+    struct entry e;
+    for (uint64_t i = 1; i <= timeline_newest(t) && timeline_get(t, i, &e); i++)
+        assert_true(e.head.body != ORRERY__EVENT__BODY_OPERATOR || tells_command(story, &e));
+    orrery__incidents__free_unpacked(all, NULL);
+    timeline_free(t);
+}
+
+static void each_bug_has_a_small_counterexample(void **state)
+{
+    char why[600], path[100];
+    (void)state;
+    (void)snprintf(path, sizeof path, "%s/found.orr", state_folder);
+    for (size_t i = 0; i < sizeof expectations / sizeof expectations[0]; i++) {
+        const struct expectation *expected = &expectations[i];
+        print_message("%s %s\n", expected->protocol, expected->bug);
+        struct exploration *x = search((struct explore_request){.protocol = expected->protocol,
+                                                                .flaws = &expected->bug,
+                                                                .n_flaws = 1,
+                                                                .faults = EXPLORE_DEFAULT_FAULTS});
+        struct counterexample c;
+        assert_true(x->total.failed);
+        assert_true(counterexample_record(x, path, &c, why, sizeof why));
+        assert_int_equal(x->total.plan.n, expected->faults);
+        assert_in_range(c.messages, 0, expected->messages_max);
+        check_story(path, c.check, expected);
+        for (struct planned *p = c.trial.faults; p < c.trial.faults + c.trial.n_faults; p++) {
+            if (p->out || strstr(p->begin, "power"))
+                continue;
+            p->out = true;
+            assert_false(shows_bug(&c.trial));
+            p->out = false;
+        }
+        assert_true(shows_bug(&c.trial));
+        trial_free(&c.trial);
+        explore_free(x);
+    }
+}
+
+static void correct_protocols_survive_every_single_fault(void **state)
+{
+    (void)state;
+    for (const struct subject *const *s = subjects; *s; s++) {
+        if (!(*s)->scenarios)
+            continue;
+        print_message("%s\n", (*s)->name);
+        struct exploration *x = search((struct explore_request){(*s)->name, .faults = 1});
+        assert_false(x->total.failed);
+        assert_int_equal(x->total.inconclusive, 0);
+        for (uint32_t i = 0; i < x->n_scenarios; i++) {
+            assert_true(x->first_faults[i].n > 0);
+            assert_int_equal(x->total.runs[i], 1 + x->first_faults[i].n);
+        }
+        explore_free(x);
+    }
+}
+
+static void a_pass_names_the_checks_that_it_never_exercised(void **state)
+{
+    static const char *const settings[] = {"election_ms_min=60000", "election_ms_max=70000"};
+    struct buf text = {0};
+    (void)state;
+    struct exploration *x = search((struct explore_request){"raft", settings, 2, .faults = 0});
+    explore_summarize(x, &text);
+    buf_append(&text, bytes_of("", 1));
+    assert_non_null(strstr((char *)text.base, "3 servers, no faults, 1 run."));
+    assert_non_null(strstr((char *)text.base, "never exercised"));
+    assert_non_null(strstr((char *)text.base, "raft/election-safety"));
+    buf_free(&text);
+    explore_free(x);
+}
+
+static void a_setting_replaces_that_of_a_scenario(void **state)
+{
+    static const char *const settings[] = {"pre-vote=true"};
+    struct trial t;
+    (void)state;
+    struct exploration *x = search((struct explore_request){"raft", settings, 1, .faults = 0});
+    explore_build_trial(x, 0, &x->total.plan, &t);
+    assert_true(trial_has(&t, "pre_vote=true"));
+    assert_false(trial_has(&t, "pre_vote=false"));
+    trial_free(&t);
+    explore_free(x);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_bug_has_a_small_counterexample),
+        cmocka_unit_test(correct_protocols_survive_every_single_fault),
+        cmocka_unit_test(a_pass_names_the_checks_that_it_never_exercised),
+        cmocka_unit_test(a_setting_replaces_that_of_a_scenario),
+    };
+    return make_state_folder() ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+}
