@@ -64,7 +64,7 @@ function wire() {
     };
     return { w, sockets, lines, told, waits, open };
 }
-const hailed: Tell['kind'] = { case: 'hailed', value: { $typeName: 'orrery.Hailed', version: '1', runs: [], joined: true, looksOnly: false, simulatesOnly: false, hasModel: false } };
+const hailed: Tell['kind'] = { case: 'hailed', value: { $typeName: 'orrery.Hailed', version: '1', runs: [], joined: true, looksOnly: false, simulatesOnly: false, hasModel: false, invocation: '' } };
 const done: Tell['kind'] = { case: 'done', value: { $typeName: 'orrery.Done', sentence: 'ok', ordinal: 0n, notice: '' } };
 const refused = (sentence: string): Tell['kind'] => ({ case: 'refused', value: { $typeName: 'orrery.Refused', sentence } });
 const status = { case: 'status' as const, value: { $typeName: 'orrery.StatusAsk' as const } };
