@@ -136,6 +136,8 @@ it('draws settings before their test, and then the requirement that failed', asy
     await visitLive(page, observer.address, '#/task/attention/design');
     await page.getByRole('spinbutton', { name: 'Query x' }).fill('4');
     await page.locator('svg text', { hasText: '4×2 + 0×0 = ?' }).waitFor();
+    await page.keyboard.press('Tab');
+    await page.locator('main.design[aria-busy=false]').waitFor();
 
     await go(page, '#/task/gossip/design');
     await chooseDesign(page, ['fanout=4', 'messages=12', 'sync_ms=0']);
