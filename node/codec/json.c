@@ -230,6 +230,16 @@ bool json_int(const struct json *value, int64_t *into)
     return true;
 }
 
+bool json_is_integer(const struct json *value)
+{
+    if (!json_is(value, JSON_NUMBER))
+        return false;
+    for (size_t i = value->raw.base[0] == '-'; i < value->raw.len; i++)
+        if (value->raw.base[i] < '0' || value->raw.base[i] > '9')
+            return false;
+    return true;
+}
+
 const char *json_type_name(const struct json *value)
 {
     static const char *const names[] = {"null",     "false",    "true",     "a number",

@@ -56,6 +56,8 @@ bool json_is_text(const struct json *value, const char *text);
 /* Reads an integer into *into. Returns false unless the value is a number that fits in 64 bits and
  * has no fraction or exponent. */
 bool json_int(const struct json *value, int64_t *into);
+/* Returns whether the value is a number of any size that has no fraction or exponent. */
+bool json_is_integer(const struct json *value);
 /* Describes a value's type for error messages, such as "a string". NULL gives "nothing". */
 const char *json_type_name(const struct json *value);
 

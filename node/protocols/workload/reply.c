@@ -7,6 +7,10 @@ enum { EXCERPT_MAX = 60 };
 const struct shape shape_any = {.kind = SHAPE_ANY, .name = "any value"};
 const struct shape shape_integer = {.kind = SHAPE_INTEGER, .name = "an integer"};
 const struct shape shape_list = {.kind = SHAPE_LIST, .name = "a list", .element = &shape_any};
+/* As in Maelstrom, a msg_id may be of any size, because some programs draw 64 or 128 random bits.
+ */
+static const struct shape shape_id = {
+    .kind = SHAPE_CUSTOM, .name = "an integer", .fits = json_is_integer};
 
 void reply_excerpt(struct bytes text, size_t max, struct buf *into)
 {
@@ -98,5 +102,5 @@ bool reply_valid(const struct json *body, const char *type,
         return false;
     }
     return !json_get(body, "msg_id") ||
-           validate_field(body, (struct field){"msg_id", &shape_integer}, why);
+           validate_field(body, (struct field){"msg_id", &shape_id}, why);
 }
