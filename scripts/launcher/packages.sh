@@ -92,6 +92,15 @@ g++                 command:c++
 default-jdk-headless command:javac
 '
 
+# The test of the Rust starter takes its crates from Debian, so it needs no network.
+packages_of_cargo='
+cargo               command:cargo
+rust-clippy         command:cargo-clippy
+rustfmt             command:rustfmt
+librust-serde-json-dev crate:serde_json
+librust-serde-derive-dev crate:serde_derive
+'
+
 # The extended suite stops a C program in gdb, as `orrery debug` does for a user.
 packages_to_debug='
 gdb                 command:gdb
@@ -197,6 +206,7 @@ there_without_debian() {
     header) has_header "$name" ;;
     schema) have protoc && protoc -o /dev/null "google/protobuf/$name" 2>/dev/null ;;
     python) (cd / && /usr/bin/python3 -c "import $name" 2>/dev/null) ;; # Python searches the current directory first.
+    crate) compgen -G "/usr/share/cargo/registry/$name-[0-9]*" >/dev/null ;;
     plugin) has_websockets_plugin "$name" ;;
     browser) [ -n "$(find_browser)" ] ;;
     clang-runtime) have clang && [ -n "$(find "$(clang -print-resource-dir)/" -name "*$name*" -print -quit)" ] ;;

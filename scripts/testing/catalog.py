@@ -283,6 +283,8 @@ class Catalog:
             command = [sys.executable, "-B", script]
             yield Test("sim/programs/native", [*command, "Launcher"], Suite.DEFAULT, Load.COMPILES)
             yield Test("sim/programs/native-languages", [*command, "Languages"], Suite.EXTENDED, Load.COMPILES, ("gdb", "compilers"))
+        for script in self.find("tests/programs/rust_starter.py"):
+            yield Test("sim/programs/rust-starter", [sys.executable, "-B", script], Suite.EXTENDED, Load.COMPILES, ("gdb", "cargo"))
 
     def assignments(self) -> Iterator[Test]:
         for script in self.find("tests/assignments/commands.py"):

@@ -15,7 +15,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 ORRERY = Path(os.environ["ORRERY_BIN"]) / "orrery"
-STARTERS = {"python": "node.py", "javascript": "node.js", "c": "node.c", "go": "node.go"}
+STARTERS = {"python": "node.py", "javascript": "node.js", "c": "node.c", "go": "node.go", "rust": "src/main.rs"}
 # The reference solution passes this. Its mistake "name-and-counter" passes only the first scenario.
 IDS = """title: Tiny IDs
 workload: unique-ids
@@ -121,7 +121,7 @@ class Commands(WithSolution):
                 if language == "python":
                     compile(text, name, "exec")
                 self.assertNotRegex(text, "@[A-Z]+@")
-                self.assertEqual("stored(0, 0)" in text.lower(), name in ("raft-replication", "raft-persistence"))
+                self.assertEqual(bool(re.search(r"stored\((&node, )?0, 0\)", text.lower())), name in ("raft-replication", "raft-persistence"))
                 self.assertEqual((self.folder / f"{name}-{language}/statement.md").read_text(), statement)
 
     def test_new_writes_all_files_or_none(self):

@@ -30,23 +30,26 @@ struct language {
     /* The command that compiles the program, or NULL for an interpreted language. */
     const char *build;
     const char *command;
-    void (*add_manifest)(struct project *p); /* Adds a file that the tools need. May be NULL. */
+    bool (*add_manifest)(struct project *p); /* Adds a file that the tools need. May be NULL. */
 };
 
-static void add_go_module(struct project *p);
+static bool add_go_module(struct project *p);
+static bool add_cargo_manifest(struct project *p);
 
 static const struct language languages[] = {
     {"python", "node.py", "orrery.py", NULL, "python3 @node.py", NULL},
     {"javascript", "node.js", "orrery.js", NULL, "node @node.js", NULL},
     {"c", "node.c", "orrery.h", "cc -g -o @node @node.c", "@node", NULL},
     {"go", "node.go", "orrery.go", NULL, "go run -C @ .", add_go_module},
+    {"rust", "src/main.rs", "src/orrery.rs", NULL,
+     "cargo run --release --manifest-path @Cargo.toml", add_cargo_manifest},
 };
 
 static const char *language_name;
 
 const struct opt new_opts[] = {
     {"--language", OPT_TEXT, &language_name, "LANGUAGE",
-     "Language of the starter program: python (default), javascript, c, or go"},
+     "Language of the starter program: python (default), javascript, c, go, or rust"},
     {NULL, 0, NULL, NULL, NULL},
 };
 
@@ -167,18 +170,24 @@ static struct buf *add_file(struct project *p, const char *name, const char *suf
 
 /* The version in go.mod selects the rules of the language, so it is the installed one, as with
  * `go mod init`. Without Go, it is the first in which each loop iteration has its own variables. */
-static void add_go_module(struct project *p)
+static bool add_go_module(struct project *p)
 {
     char path[2 * PATH_ROOM], version[64] = "", minor[4] = "22";
     (void)snprintf(path, sizeof path, "%s/go.mod", p->folder);
     if (file_is_there(path))
-        return;
+        return true;
     FILE *go = popen("GOTOOLCHAIN=local go env GOVERSION 2>/dev/null", "re");
     if (go && fgets(version, sizeof version, go))
         (void)sscanf(version, "go1.%3[0-9]", minor);
     if (go)
         (void)pclose(go);
     buf_printf(add_file(p, "go.mod", ""), "module node\n\ngo 1.%s\n", minor);
+    return true;
+}
+
+static bool add_cargo_manifest(struct project *p)
+{
+    return read_starter_file("rust", "Cargo.toml", add_file(p, "Cargo.toml", ""));
 }
 
 static const char *project_name(const struct project *p)
@@ -198,9 +207,8 @@ static bool add_starter_files(struct project *p)
     bool read =
         read_starter_file(".", "workloads.txt", &workloads) &&
         read_starter_file(language->name, "template.txt", &template) &&
-        read_starter_file(language->name, language->library, add_file(p, language->library, ""));
-    if (language->add_manifest)
-        language->add_manifest(p);
+        read_starter_file(language->name, language->library, add_file(p, language->library, "")) &&
+        (!language->add_manifest || language->add_manifest(p));
     const char *section = read ? find_section(buffer_text(&workloads), name) : NULL;
     (void)snprintf(purpose, sizeof purpose, "%s %s", project_name(p),
                    p->stages.n ? "assignment" : "workload");
@@ -251,15 +259,26 @@ static int create_file(const char *path, const struct buf *contents, mode_t mode
     return EXIT_DONE;
 }
 
+static bool create_folder(const char *path)
+{
+    if (mkdir(path, 0777) == 0 || errno == EEXIST)
+        return true;
+    cli_fail(0, "cannot create the folder '%s': %s", cli_clean(path), strerror(errno));
+    return false;
+}
+
 /* Creates the project's files. If one cannot be written, the earlier ones are removed. */
 static int create_files(const struct project *p)
 {
-    char path[2 * PATH_ROOM];
+    char path[2 * PATH_ROOM], sources[2 * PATH_ROOM];
     if (strlen(p->folder) >= PATH_ROOM)
         return cli_fail(EXIT_BAD_USAGE, "the folder's path is too long; choose a shorter one");
-    if (mkdir(p->folder, 0777) != 0 && errno != EEXIST)
-        return cli_fail(EXIT_RUN_FAILED, "cannot create the folder '%s': %s", cli_clean(p->folder),
-                        strerror(errno));
+    /* The starter may belong in a subfolder, such as Cargo's src. */
+    const char *starter = p->language->starter, *slash = strchr(starter, '/');
+    snprintf(sources, sizeof sources, "%s/%.*s", p->folder, slash ? (int)(slash - starter) : 0,
+             starter);
+    if (!create_folder(p->folder) || !create_folder(sources))
+        return EXIT_RUN_FAILED;
     for (size_t i = 0; i < p->n_files; i++) {
         snprintf(path, sizeof path, "%s/%s", p->folder, p->files[i].name);
         bool starts_with_shebang = line_starts_with(buf_bytes(&p->files[i].contents), "#!");
@@ -383,6 +402,6 @@ int new_main(const struct cli_command *c, int argc, char **argv)
                                   &languages[i]);
     return cli_fail(
         EXIT_BAD_USAGE,
-        "there is no starter for the language '%s'; choose python, javascript, c, or go",
+        "there is no starter for the language '%s'; choose python, javascript, c, go, or rust",
         cli_clean(language_name));
 }

@@ -1,0 +1,95 @@
+"""Tests the Rust starter and `cargo run`, from `orrery new` to a grade and the debugger."""
+
+import csv
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ORRERY = Path(os.environ["ORRERY_BIN"]) / "orrery"
+# Debian's copies of the crates need no network, and they suit the distribution's own compiler.
+CARGO_CONFIG = """[source.crates-io]
+replace-with = "debian"
+[source.debian]
+directory = "/usr/share/cargo/registry"
+"""
+
+
+class RustStarter(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(suffix=" with a space")))
+        (cls.folder / ".cargo").mkdir()
+        (cls.folder / ".cargo/config.toml").write_text(CARGO_CONFIG)
+        cls.environment = {
+            **os.environ,
+            **dict.fromkeys(("XDG_STATE_HOME", "XDG_RUNTIME_DIR"), str(cls.folder)),
+            # All projects share one unoptimized build of the crates.
+            "CARGO_TARGET_DIR": str(cls.folder / "target"),
+            "CARGO_PROFILE_RELEASE_OPT_LEVEL": "0",
+        }
+
+    def run_command(self, code, words, typed=""):
+        done = subprocess.run(words, cwd=self.folder, env=self.environment, input=typed, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, f"{words}\n{done.stdout}{done.stderr}")
+        return done
+
+    def orrery(self, code, line, typed=""):
+        return self.run_command(code, [ORRERY, *shlex.split(line)], typed)
+
+    def project(self, name, solution=None):
+        """Creates a project in the folder `node`, and returns the command that `orrery new` suggests."""
+        shutil.rmtree(self.folder / "node", ignore_errors=True)
+        printed = self.orrery(0, f"new {name} --language rust node").stdout
+        if solution:
+            shutil.copyfile(HERE / "rust" / solution, self.folder / "node/src/main.rs")
+        return re.search(r" -- (cargo run .*)", printed)[1]
+
+    def lint(self):
+        self.run_command(0, ["rustfmt", "--edition", "2021", "--check", "node/src/main.rs"])
+        self.run_command(0, ["cargo", "clippy", "--release", "--manifest-path", "node/Cargo.toml", "--", "-D", "warnings"])
+
+    def test_starters_are_clean_and_say_what_is_missing(self):
+        # These use each part of the template: several handlers, a handler for init, and the lines for Raft.
+        for name in ("write-ahead-log", "raft-replication", "kafka"):
+            command = self.project(name)
+            self.lint()
+        done = self.orrery(1, f"try kafka --seeds 2 --for 2s --no-shrink --no-record -- {command}")
+        self.assertIn("handler in main.rs is not written yet", " ".join(done.stdout.split()))
+        self.assertEqual(done.stderr.count("Building the Rust program"), 1)
+
+    def test_a_build_error_is_not_a_failed_test(self):
+        command = self.project("echo")
+        (self.folder / "node/src/main.rs").write_text("fn main() { missing() }\n")
+        self.assertRegex(self.orrery(2, f"try echo --seeds 1 -- {command}").stderr, r"(?s)main\.rs:1:13.*could not build")
+
+    def test_services_and_threads_work_in_the_simulator_and_on_real_processes(self):
+        command = self.project("g-counter", "counter.rs")
+        self.lint()
+        self.orrery(0, f"try g-counter --nodes 3 --for 3s --seeds 3 --jobs 1 -- {command}")
+        self.orrery(0, f"try g-counter --nodes 3 --for 1s --recovery 1s --faults none --headless -- {command}")
+
+    def test_a_solution_is_graded(self):
+        command = self.project("write-ahead-log", "wal.rs")
+        self.lint()
+        self.assertIn("passes write-ahead-log", self.orrery(0, f"try write-ahead-log --student Anna -- {command}").stdout)
+        self.orrery(0, "notebook --save anna.notebook")
+        (self.folder / "set.yaml").write_text("items: [{programming: write-ahead-log, points: 5}]\n")
+        rows = csv.DictReader(self.orrery(0, "grade anna.notebook --problem-set set.yaml --csv").stdout.splitlines())
+        self.assertEqual([(row["student"], row["total"]) for row in rows], [("Anna", "5")])
+
+    def test_a_bug_is_shrunk_and_debugged(self):
+        command = f"{self.project('write-ahead-log', 'wal.rs')} -- reply-first"
+        result = json.loads(self.orrery(1, f"try write-ahead-log --scenario power --json -- {command}").stdout)["scenarios"][-1]
+        self.assertLessEqual(result["statistics"]["operations"]["count"], 20)
+        self.assertRegex(self.orrery(0, f"debug -- {command}", "backtrace\nquit\n").stdout, r"node::main .*main\.rs:\d+")
+
+
+if __name__ == "__main__":
+    unittest.main()
