@@ -123,6 +123,42 @@ def seeds(broadcast: str, folder: str) -> None:
         figure(f"start-up and the first three seeds, {language}", seconds[0], "s")
 
 
+def native_programs(folder: str) -> Iterator[tuple[str, float, int, list[str]]]:
+    """Yields each program's name, its target relative to C, its number of seeds, and its command."""
+    sources = shutil.copytree(PROGRAMS.parent / "bench/native", f"{folder}/native")
+    builds = {
+        "cargo": ["build", "--release", "--quiet", "--target-dir", "."],
+        "c++": ["-O2", "-std=c++17", "-pthread", "-o", "cpp", "broadcast.cpp"],
+        "javac": ["Broadcast.java"],
+    }
+    for tool, name, aim, count, program in (
+        ("cargo", "Rust with threads", 0.5, 150, [f"{sources}/release/threads"]),
+        ("cargo", "Rust with Tokio", 0.2, 60, [f"{sources}/release/tasks"]),
+        ("c++", "C++", 0.45, 150, [f"{sources}/cpp"]),
+        ("javac", "Java", 0, 8, ["java", "-cp", sources, "Broadcast"]),
+    ):
+        if shutil.which(tool):
+            subprocess.run([tool, *builds[tool]], cwd=sources, check=True)
+            yield name, aim, count, program
+        else:
+            progress(f"skipping {name}, which needs {tool}")
+
+
+def seeds_per_minute(count: int, *program: str) -> float:
+    began = time.monotonic()
+    orrery_try(f"broadcast --nodes 5 --for 12s --seeds {count}", *program)
+    return count * 60 / (time.monotonic() - began)
+
+
+def native_seeds(broadcast: str, folder: str) -> None:
+    for name, aim, count, program in list(native_programs(folder)):
+        progress(f"{count} simulated seeds in {name}, and 250 in C")
+        rate = seeds_per_minute(count, *program)
+        ratio = rate / seeds_per_minute(250, broadcast)
+        figure(f"simulated seeds, {name}", rate, "per minute")
+        figure(f"simulated seeds, {name}, relative to C", ratio, "times", f">= {aim}" if aim else "", ratio >= aim)
+
+
 def assignments(folder: str) -> None:
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     shutil.copy(PROGRAMS.parents[1] / "starters/python/orrery.py", folder)
@@ -234,6 +270,7 @@ def main() -> None:
             "latency": latency,
             "flooding": lambda: flooding(broadcast),
             "seeds": lambda: seeds(broadcast, folder),
+            "native": lambda: native_seeds(broadcast, folder),
             "assignments": lambda: assignments(folder),
             "shrinking": lambda: shrinking(folder),
             "debugging": lambda: debugging(folder),
