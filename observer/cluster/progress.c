@@ -10,13 +10,14 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { LINE_WIDTH = 79, REDRAW_INTERVAL_MS = 100 };
+enum { LINE_WIDTH = 79, REDRAW_INTERVAL_MS = 100, FIRST_NOTE_MS = 10000, NOTE_INTERVAL_MS = 30000 };
 
 /* There are two buffers, so that the signal handler never sees a half-written line. */
 static char lines[2][LINE_WIDTH + 1];
 static volatile sig_atomic_t newest;
 static bool on, shown, terminal;
 static uint64_t shown_ms;
+static uint64_t note_due_ms; /* 0 unless notes are allowed. */
 
 static void print_progress_and_exit(int number)
 {
@@ -49,6 +50,8 @@ void progress(const char *format, ...)
         (void)signal(SIGINT, print_progress_and_exit);
     }
     on = true;
+    if (!terminal && progress_note_is_due())
+        progress_note(lines[next]);
     if (!terminal || now_ms() - shown_ms < REDRAW_INTERVAL_MS)
         return;
     (void)fprintf(stderr, "\r\033[K%s", lines[next]);
@@ -70,4 +73,22 @@ void progress_end(void)
     if (on)
         (void)signal(SIGINT, SIG_DFL);
     on = false;
+    note_due_ms = 0;
+}
+
+void progress_allow_notes(void)
+{
+    note_due_ms = now_ms() + FIRST_NOTE_MS;
+}
+
+bool progress_note_is_due(void)
+{
+    return note_due_ms && now_ms() >= note_due_ms;
+}
+
+void progress_note(const char *text)
+{
+    progress_clear();
+    (void)fprintf(stderr, "%s\n", text);
+    note_due_ms = now_ms() + NOTE_INTERVAL_MS;
 }

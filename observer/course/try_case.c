@@ -1,6 +1,7 @@
 #include "course/try_case.h"
 
 #include "course/try_faults.h"
+#include "course/try_slow.h"
 
 #include "base/lines.h"
 #include "base/must.h"
@@ -28,6 +29,7 @@ struct player {
     struct session_options session_options;
     const struct try_options *options;
     struct try_faults faults;
+    struct slow_seed slow;
     nsec stopped_ns; /* When the clients stopped, or 0. */
     uint64_t exit_status;
     bool done, keeps_output, mistaken, reached_until;
@@ -107,6 +109,7 @@ static void on_entry(void *ctx, const struct entry *e)
     try_faults_observe(&p->faults, e, n.kind);
     sign_mistake(p, e, &n);
     note_operation(p, e);
+    slow_seed_observe(&p->slow, e);
     if (n.kind == NOTICE_LIMIT && !p->done)
         (void)snprintf(p->result->refusal, sizeof p->result->refusal, "%.*s", (int)n.text.len,
                        (const char *)n.text.base);
@@ -141,6 +144,7 @@ static void run_until_done(struct player *p, const struct try_options *o, nsec u
     while (!p->done && now < last && (!steps_max || programs->steps < steps_max)) {
         session_advance(p->session, NSEC_NEVER);
         now = cluster_now(session_cluster(p->session));
+        slow_seed_advance(&p->slow, now);
         if (!p->done)
             (void)try_faults_advance(&p->faults);
     }
@@ -211,6 +215,7 @@ static void player_init(struct player *p, struct try_case *c, const struct try_o
         .result = c, .options = o, .roster = roster_parse(o->nodes, try_node_names(o))};
     *c = (struct try_case){.verdict = VERDICT_UNKNOWN, .check = check_new()};
     check_at_the_end(c->check);
+    slow_seed_init(&p->slow, o->seed, o->nodes);
     try_groups_make(&p->groups, o);
     try_options_print(o, &p->line);
     buf_append(&p->line, bytes_of("", 1));

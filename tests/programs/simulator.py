@@ -93,6 +93,16 @@ def uses_the_programs_names():
         assert sides and all(re.fullmatch(f"({names}[,/]?)+", side) for side in sides), out
 
 
+def explains_a_slow_seed():
+    """The test would take hours, so it ends at the first note."""
+    words = ["try", "echo", "--nodes", "1", "--for", "3600s", "--rate", "1", "--seeds", "1", "--", *STEPPED, "retry"]
+    with subprocess.Popen([orrery, *words], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as test:
+        note = test.stderr.readline()
+        test.kill()
+    assert re.search(r'Seed 1 has simulated.* per simulated second.* the type "retry". Look for a retry', note), note
+    print("ok a slow seed says what is flooding, even into a pipe", flush=True)
+
+
 def leaves_no_process():
     fifo = os.path.join(scratch, "fifo")
     os.mkfifo(fifo)
@@ -114,6 +124,7 @@ with tempfile.TemporaryDirectory() as scratch:
         misbehaves("clock", 3, "not deterministic.*first run: .*second run: ")
         misbehaves("storm", 1, "had to be stopped.*message\\s+storm.*: again")
         misbehaves("killed", 3, '"verdict":"unknown".*"limit":.*memory', ("--seeds", "3", "--json"))
+        misbehaves("large-id", 0, "Every seed passed")
         starts_commands()
         uses_the_programs_names()
         misbehaves("wall", 1, "shift the wall clock by", ("--seeds", "3", "--faults", "clock"))
@@ -122,6 +133,7 @@ with tempfile.TemporaryDirectory() as scratch:
         misbehaves("loop", 3, "inconclusive.*endless\\s+loop", ("--sim", "--headless"))
         misbehaves("block", 3, "blocked", ("--sim", "--headless"))
         misbehaves("flood", 3, "50,000 lines")
+        explains_a_slow_seed()
         many_keys = "try kafka --nodes 1 --concurrency 10 --rate 500 --for 2s --max-writes-per-key 1 --faults none --seeds 1"
         per_key = [sys.executable, "-B", str(HERE / "store.py"), "kafka", "local", "per-key"]
         expect("messages for each key of a request are not a storm", [*many_keys.split(), "--", *per_key], 0)

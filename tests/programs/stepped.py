@@ -6,6 +6,7 @@ import sys
 import time
 
 mode = sys.argv[1]
+due = 0  # When the mode "retry" sends its next messages.
 
 
 def send(src, dest, body):
@@ -40,6 +41,8 @@ def misbehave(m, reply):
         print('a log line\n@state {"a":1}\n@event {"type":"b"}', file=sys.stderr, flush=True)
     elif mode == "changed":
         reply["msg_id"] = 1
+    elif mode == "large-id":
+        reply["msg_id"] = 2**128 - 1
     elif mode == "wall":
         reply["echo"] = reply["echo"] if abs(m["wall"] - m["now"] - 1735689600 * 10**6) < 1000 else "skewed"
     elif mode == "orphan" and os.fork() == 0:
@@ -56,6 +59,16 @@ for line in sys.stdin:
     message = json.loads(line)
     if "reset" in message:
         print('{"step":1,"reset":true}', flush=True)
+        continue
+    if mode == "retry":
+        if "body" not in message:
+            for _ in range(5):
+                send("n1", "n1", {"type": "retry"})
+            due = message["now"] + 2000
+        elif message["body"]["type"] != "retry":
+            answer(message)
+        due = due or message["now"] + 2000
+        print(json.dumps({"done": True, "wake": due}, separators=(",", ":")), flush=True)
         continue
     if message["body"]["type"] == "again":
         send(message["dest"], message["dest"], message["body"])

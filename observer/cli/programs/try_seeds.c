@@ -18,6 +18,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 struct campaign {
@@ -435,6 +436,14 @@ static int run_campaign(struct campaign *c, struct try_case *result)
     return code == EXIT_DONE ? report_failure(c, result) : code;
 }
 
+/* A script that reads both streams as one expects nothing but the JSON. */
+static bool notes_would_spoil_json(const struct try_options *o)
+{
+    struct stat out, err;
+    return o->json && !isatty(STDERR_FILENO) && fstat(STDOUT_FILENO, &out) == 0 &&
+           fstat(STDERR_FILENO, &err) == 0 && out.st_dev == err.st_dev && out.st_ino == err.st_ino;
+}
+
 int try_seeds_run(struct try_workers *workers, const struct try_options *options, struct buf *json)
 {
     char why[600];
@@ -444,6 +453,8 @@ int try_seeds_run(struct try_workers *workers, const struct try_options *options
     struct try_case result = {0};
     c.options.seed = options->seed ? options->seed : 1;
     latest_test_remember("");
+    if (!notes_would_spoil_json(options))
+        progress_allow_notes();
     int code = run_campaign(&c, &result);
     progress_end();
     try_case_free(&result);
