@@ -14,7 +14,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ORRERY, PART = os.path.abspath(sys.argv[1]), sys.argv[2]
-QUICK = r"passes \((pre-vote|event-loop)|one-election|never-backs-up|bounds|withholds|forgets|unsaved|wrong guess"
+QUICK = r"passes \((pre-vote|event-loop)|one-election|never-backs-up|bounds|withholds|forgets|unsaved|wrong guess|under-lock|strict|bad input|unwritten"
 CORRECT = ["", "pre-vote no-op", "event-loop late-request", "polling logging"]
 # Each planted bug has a scenario that finds it, and a pattern of the report. {WORD} is the line with the comment WORD.
 FAILURES = [
