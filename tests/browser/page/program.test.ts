@@ -1,12 +1,12 @@
 // A test of a user's program in the page: the nodes' state, a message's body, and the failure at the end.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
-import { bin } from '../support/observer';
+import { bin, startObserver } from '../support/observer';
 import { browse, desk, open, seed } from '../support/page';
 
 // Every node counts from 1, so two nodes generate the same IDs.
@@ -71,5 +71,55 @@ it("shows a program's state and log, and opens its failure", async () => {
     const lines = page.locator('.logview').getByRole('listitem');
     await lines.first().waitFor();
     expect(await lines.allInnerTexts()).toEqual([expect.stringMatching(/^[\d.]+\s+n0\s+<b>handled<\/b> init$/)]);
+    expect(complaints).toEqual([]);
+});
+
+// The nodes exchange heartbeats. They answer echo requests wrongly after ten heartbeats, or never answer if silent.
+const chatty = `
+let beats = 0;
+const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
+require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+    const { src, dest, body } = JSON.parse(line);
+    if (body.type === 'init') {
+        send(dest, src, { type: 'init_ok', in_reply_to: body.msg_id });
+        setInterval(() => send(dest, dest === 'n1' ? 'n2' : 'n1', { type: 'beat', beats }), 50);
+    } else if (body.type === 'beat') beats += 1;
+    else if (process.argv[2] !== 'silent')
+        send(dest, src, { type: 'echo_ok', in_reply_to: body.msg_id, echo: beats < 10 ? body.echo : 'wrong' });
+});`;
+
+it.each([
+    ['wrong', 'These are the messages that led to the failure.', 'Show the whole run', 'This is the whole run.'],
+    ['silent', 'This is the whole run.', 'Show only the failure', 'Other messages are hidden.'],
+])('opens a %s program at its failure, and switches to the other view', async (mode, first, button, second) => {
+    const folder = mkdtempSync(join(tmpdir(), 'orrery-program-'));
+    const [source, recording] = [join(folder, 'node.js'), join(folder, 'run.orr')];
+    writeFileSync(source, chatty);
+    const flags = '--nodes 2 --for 2s --rate 5 --faults none --set timeout_ms=200 --sim --seed 1 --headless'.split(' ');
+    const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
+    const workload = mode === 'silent' ? 'unique-ids' : 'echo';
+    const words = ['try', workload, ...flags, '--record', recording, '--', process.execPath, source, mode];
+    const report = spawnSync(join(bin, 'orrery'), words, { env, encoding: 'utf8' }).stdout;
+    const observer = await startObserver(
+        ['replay', recording, '--page', '--at', /--at (e\d+)/.exec(report)?.[1] ?? report],
+        folder,
+    );
+    const browser = await browse();
+    onTestFinished(async () => {
+        await browser.close();
+        await observer.end();
+    });
+    const { page, complaints } = await open(browser, desk, 'dark');
+    await page.goto(observer.address);
+    await page.getByRole('button', { name: 'What happened' }).click();
+    const diagram = page.getByRole('region', { name: 'Sequence diagram' });
+    await diagram.getByText(first).waitFor();
+    if (mode === 'wrong')
+        await diagram
+            .getByText(/^beat ×\d+$/)
+            .first()
+            .waitFor();
+    await diagram.getByRole('button', { name: button }).click();
+    await diagram.getByText(second).waitFor();
     expect(complaints).toEqual([]);
 });

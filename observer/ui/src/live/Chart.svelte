@@ -17,6 +17,7 @@
     import {
         attemptArrows,
         incidentBands,
+        isLivenessCheck,
         chooseLanes,
         markBlockedMessages,
         markStalledMessages,
@@ -66,7 +67,8 @@
     let height = $state(300);
     let recent = $state.raw<Piece[]>([]); // The timeline data for the visible time range.
     let surrounding = $state.raw<Piece[]>([]); // The timeline data for the selected incident's time range.
-    let showsAll = $state(false);
+    let wholeRun = $state.raw<Piece[]>(); // The timeline data of a failed test, unless there is too much to draw.
+    let choseAll = $state<boolean>();
     let menu = $state.raw<{ node: number; anchor: HTMLElement }>();
     let hasServices = false;
     let hasClients = false; // Stays true once a client has appeared, so that the lanes do not jump.
@@ -74,8 +76,12 @@
     const incident = $derived(viewer.incident);
     const opened = $derived(viewer.diagram ? incident : undefined);
     const latency = $derived(Number(session.run?.baseLatencyNs ?? 0n));
-    const pieces = $derived(opened ? surrounding : recent);
-    const crowded = $derived(pieces.some(({ tile }) => !tile.exact || tile.count > maxArrows));
+    const failedCheck = $derived(session.testsProgram && session.recorded ? opened?.evidence?.check : undefined);
+    const showsAll = $derived(choseAll ?? isLivenessCheck(failedCheck));
+    const showsWholeRun = $derived(showsAll && failedCheck !== undefined && wholeRun !== undefined);
+    const pieces = $derived(opened ? (showsWholeRun && wholeRun) || surrounding : recent);
+    const isCrowded = ({ tile }: Piece): boolean => !tile.exact || tile.count > maxArrows;
+    const crowded = $derived(pieces.some(isCrowded));
     // In a program's sandbox, the user's requests have incidents, and all other client traffic is polling.
     const poller = $derived(
         session.testsProgram && session.run?.line.startsWith('orrery sandbox') && session.lanes.at(-2),
@@ -111,12 +117,13 @@
     const padding = $derived(
         opened ? medianMessageDelay(messages.own) / 4 || (opened.toNs - opened.fromNs) / 40 || 1e6 : 0,
     );
-    const fromNs = $derived(opened ? opened.fromNs - padding : looking.at - viewer.spanNs);
+    const fromNs = $derived(showsWholeRun ? 0 : opened ? opened.fromNs - padding : looking.at - viewer.spanNs);
     const ongoing = $derived(
         !session.recorded && (opened?.state === State.UNFOLDING || opened?.state === State.BLOCKED),
     );
     const toNs = $derived.by(() => {
         if (!opened) return looking.at;
+        if (showsWholeRun) return looking.now;
         const last = Math.max(opened.toNs, ...messages.own.map((arrow) => arrow.endNs));
         return ongoing ? Math.max(opened.toNs, looking.now) : last + 2 * padding;
     });
@@ -171,6 +178,7 @@
         ].join(' ');
         if (viewer.showsAttempt && opened)
             return `${limits} ${crowded ? 'This attempt has too many messages to draw.' : `These messages were sent during the attempt.${arrows.some(({ tone }) => tone === 'faint') ? ' Routine and repeated messages are faint.' : ''}`}`;
+        if (showsWholeRun) return `${limits} This is the whole run.`;
         if (opened && showsAll) return `${limits} Faint lines are other messages.`;
         const hidden = crowded || others.length > 0 ? 'Other messages are hidden.' : '';
         if (opened?.evidence?.caption)
@@ -189,6 +197,11 @@
                   ? `Faint lines are routine messages (${routine.slice(0, 2).join(', ')}${routine.length > 2 ? ', …' : ''}).`
                   : '';
         return `${limits} ${latency ? `A message normally takes ${latency / 1e6} ms.` : ''} ${faint}`;
+    });
+
+    const toggleLabel = $derived.by(() => {
+        if (failedCheck && wholeRun) return showsAll ? 'Show only the failure' : 'Show the whole run';
+        return showsAll ? 'Hide them' : 'Show all';
     });
 
     /** A message that has not arrived gets the slope of its own link, which may differ from the others. */
@@ -246,12 +259,23 @@
         const [from, to] = [openedFrom, openedTo];
         if (from === undefined || to === undefined) return;
         let current = true;
-        void session.look({ from, to: to + 1, columns: 400, messages: maxArrows, counts: false }).then((window) => {
-            if (current)
-                surrounding = window ? [{ tile: tileOf(window, session.lanes), from: -Infinity, to: Infinity }] : [];
+        void loadPieces(from, to).then((loaded) => current && (surrounding = loaded));
+        return () => (current = false);
+    });
+    const runEndNs = $derived(failedCheck ? looking.now : 0);
+    $effect(() => {
+        if (!runEndNs) return;
+        let current = true;
+        void loadPieces(0, runEndNs).then((loaded) => {
+            if (current) wholeRun = loaded.length > 0 && !loaded.some(isCrowded) ? loaded : undefined;
         });
         return () => (current = false);
     });
+
+    async function loadPieces(from: number, to: number): Promise<Piece[]> {
+        const window = await session.look({ from, to: to + 1, columns: 400, messages: maxArrows, counts: false });
+        return window ? [{ tile: tileOf(window, session.lanes), from: -Infinity, to: Infinity }] : [];
+    }
 
     function fetchTiles(ms: number): void {
         const view = { from: fromNs, to: toNs };
@@ -303,10 +327,8 @@
 <section class="chart" aria-label={opened ? 'Sequence diagram' : 'Timeline'} data-simplified={crowded || busy}>
     <Playback {session} {looking} {viewer} onsave={downloadDiagram}>
         {note}
-        {#if opened && !viewer.showsAttempt && messages.others.length > 0}
-            <button class="inline" type="button" onclick={() => (showsAll = !showsAll)}
-                >{showsAll ? 'Hide them' : 'Show all'}</button
-            >
+        {#if opened && !viewer.showsAttempt && (messages.others.length > 0 || (failedCheck && wholeRun))}
+            <button class="inline" type="button" onclick={() => (choseAll = !showsAll)}>{toggleLabel}</button>
         {/if}
     </Playback>
     <div class="plot" bind:this={box} bind:clientWidth={width} bind:clientHeight={height}>

@@ -65,6 +65,11 @@ export function attemptArrows(traffic: readonly Arrow[], fromNs: number): Arrow[
     return onlyRoutine ? arrows.map((arrow) => ({ ...arrow, tone: 'normal' })) : arrows;
 }
 
+const livenessChecks = ['liveness', 'termination', 'grants', 'final-reads', 'progress'];
+
+/** These checks fail because something did not happen, so the causal past of an event cannot show the reason. */
+export const isLivenessCheck = (check = ''): boolean => livenessChecks.some((name) => check === `workload/${name}`);
+
 const tones: Partial<Record<Emphasis, Arrow['tone']>> = {
     [Emphasis.FAINT]: 'faint',
     [Emphasis.POSITIVE]: 'positive',
@@ -84,6 +89,8 @@ export function separateIncidentMessages(
         // If the incident lists the message as in flight, prefer the timeline's copy (`twin`), which may be more
         // recent.
         const pending = message.fate === Fate.IN_FLIGHT;
+        // A failure's causal past is drawn thinner than the messages that its steps cite, but it keeps its labels.
+        const past = incident?.evidence !== undefined && message.emphasis === Emphasis.FAINT;
         return {
             event,
             from: message.from,
@@ -93,7 +100,8 @@ export function separateIncidentMessages(
             fate: pending ? (twin?.fate ?? 'pending') : message.fate === Fate.DELIVERED ? 'delivered' : 'lost',
             label: message.label,
             kind: twin?.kind ?? categories[message.category] ?? 'request',
-            tone: tones[message.emphasis] ?? (twin?.tone === 'reply' ? 'reply' : 'normal'),
+            tone: (past ? undefined : tones[message.emphasis]) ?? (twin?.tone === 'reply' ? 'reply' : 'normal'),
+            ...(past && { minor: true, thin: true }),
             repeats: message.repeats,
         };
     });

@@ -59,7 +59,7 @@ export function drawArrow({ paths, labels, sequence }: Sheet, { arrow, tail, tip
         if (moving) paths.add(layers.routine, { fill: stroke, opacity: 0.6 }, dot(tip, 2));
         return;
     }
-    const pen = { stroke, width: 1.7 };
+    const pen = { stroke, width: arrow.thin ? 0.8 : 1.7 };
     paths.add(layers.arrow, arrow.tone === 'negative' ? { ...pen, dash: '5 4' } : pen, line(tail, tip));
     if (lost) {
         paths.add(layers.mark, { stroke: 'fault', width: 2 }, mark(tip, 4.5));

@@ -21,6 +21,7 @@ export interface Arrow {
     kind: Kind;
     tone: 'normal' | 'faint' | 'reply' | 'positive' | 'negative';
     minor?: boolean; // True if the message is not part of the selected incident.
+    thin?: boolean;
     repeats: number; // The number of similar later messages that are not drawn.
 }
 
