@@ -3,6 +3,7 @@
 #ifndef ORRERY_COURSE_TRY_SLOW_H
 #define ORRERY_COURSE_TRY_SLOW_H
 
+#include "base/clock.h"
 #include "timeline/timeline.h"
 
 enum { SLOW_TYPES_MAX = 16, SLOW_TYPE_SIZE = 48 };
