@@ -352,6 +352,15 @@ static void a_changed_setting_is_linked_to_its_result(void **state)
           "You set", "exceeded the poll interval");
 }
 
+/* Some of these instants leave a participant in doubt, and it rightly keeps its locks. */
+static void a_lasting_partition_leaks_no_lock(void **state)
+{
+    (void)state;
+    for (uint64_t ms = 50; ms <= 550; ms += 100)
+        STORY("twopc", {0}, {{"do n6 pay a b=5", ms}, {"isolate n2", 20000}}, "isolated",
+              .valid = true);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -367,6 +376,7 @@ int main(void)
         cmocka_unit_test(a_request_gets_its_own_steps_and_ends),
         cmocka_unit_test(sentences_use_the_settings_in_effect),
         cmocka_unit_test(a_changed_setting_is_linked_to_its_result),
+        cmocka_unit_test(a_lasting_partition_leaks_no_lock),
     };
     struct lab lab = {0};
     lab_home(&lab);

@@ -303,7 +303,8 @@ void twopc_check_leaked_locks(struct twopc_check *c)
     for (uint32_t i = 1; i <= DATABASES_MAX && quiet != NS_NEVER; i++) {
         const struct database *n = &c->nodes[i];
         uint64_t grace = n->grace + 2 * c->check->base_latency_ns;
-        if (!n->started || now < quiet + grace)
+        /* A participant cannot learn the outcome over a link that is still cut, lossy or slow. */
+        if (!n->started || now < quiet + grace || !faults_carry(&c->check->faults, n->grace / 4))
             continue;
         struct finding *f = twopc_count_check(c, "locks");
         for (uint32_t k = 0; k < n->n_locks; k++)
