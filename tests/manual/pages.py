@@ -213,7 +213,7 @@ PAGES = {
         Step("./orrery kill leader", r"using \S+ \(raft, ", before=note_leader, then=all_of(old_leader_down, new_leader)),
         Step("./orrery why", r"(?s)You killed.*became the leader"),
         does("./orrery end", only_first_lab_runs),
-        Step("./orrery run wal --headless --sim --seed 7 --bug ack-before-sync", r" e\d+", 1, then=named_recording_fails),
+        Step("./orrery explore raft --bug vote-not-persisted", r"(?s)forgot an earlier vote.*power", 1, then=named_recording_fails),
         NEW_BROADCAST,
         Step("./orrery try broadcast --seeds 20 -- python3 broadcast/node.py", NOT_WRITTEN, 1),
         Step("./orrery log", "comes from its recording"),
