@@ -5,6 +5,7 @@
 #include "cluster/progress.h"
 #include "codec/json.h"
 #include "course/try_notice.h"
+#include "course/try_options.h"
 
 #include <inttypes.h>
 #include <stdio.h>
