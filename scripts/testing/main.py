@@ -157,10 +157,10 @@ def run_all(tests: list[Test], executor: Executor, reporter: Reporter) -> None:
         pool = ThreadPoolExecutor(AT_ONCE[load])
         return [pool.submit(run, test) for test in tests if test.load == load]
 
-    # Tests that only compute fill the idle time of the others.
+    # Tests that only compute fill the idle time of the others. The long waits come last, so most failures show early.
     computing = start(Load.COMPUTES)
     futures = []
-    for load in (Load.TIMED_SCENES, Load.WAITS, Load.HEAVY, Load.COMPILES):
+    for load in (Load.HEAVY, Load.COMPILES, Load.WAITS, Load.TIMED_SCENES):
         futures += start(load)
         wait(futures)
     for future in futures + computing:
