@@ -14,7 +14,7 @@ int doctor_main(const struct cli_command *c, int argc, char **argv)
     for (const struct route *const *route = route_table(); *route; route++) {
         const char *obstacle = (*route)->find_obstacle ? (*route)->find_obstacle() : NULL;
         if (obstacle)
-            printf("%-8s %-22s %s\n", "absent", (*route)->programs, obstacle);
+            printf("%-8s %s: %s\n", "absent", (*route)->programs, obstacle);
         else
             printf("%-8s %s\n", "ok", (*route)->programs);
     }
