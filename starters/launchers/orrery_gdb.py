@@ -52,7 +52,11 @@ class NativeProgram:
 
     ARENA = range(0x4000_0000_0000, 0x5000_0000_0000)
     LOW_MEMORY_END = 1 << 40
-    LIBRARY = re.compile(r"^/(usr/(local/)?(include|lib)|usr/src/rustc[^/]*|rustc)/|/(\.cargo|\.rustup|\.conan2?|_deps|rustlib)/|/orrery\.\w+$")
+    LIBRARY = re.compile(
+        r"^/(usr/(local/)?(include|lib|share)|usr/src/rustc[^/]*|rustc)/"  # The system's headers, crates and standard library.
+        r"|/(registry/src|git/checkouts|rustlib|\.conan2?|_deps|vendor|third_party)/"  # Downloaded or copied dependencies.
+        r"|/orrery\.\w+$"
+    )
     LINES_MAX = 5000  # A longer file is a library that has been copied into the project.
     FAILURES = ("orrery_thread_failed", "core::panicking::panic_fmt")
 

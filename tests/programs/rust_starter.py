@@ -88,9 +88,9 @@ class RustStarter(unittest.TestCase):
         command = f"{self.project('write-ahead-log', 'wal.rs')} -- reply-first"
         result = json.loads(self.orrery(1, f"try write-ahead-log --scenario power --json -- {command}").stdout)["scenarios"][-1]
         self.assertLessEqual(result["statistics"]["operations"]["count"], 20)
-        # The step begins in the library's thread, which parses the message.
+        # The step begins in the library's thread, but neither the library nor its crates are the learner's code.
         backtrace = self.orrery(0, f"debug -- {command}", "backtrace\nquit\n").stdout
-        self.assertRegex(backtrace, r"node::orrery::read_message \(\)\s+at src/orrery\.rs:\d+")
+        self.assertRegex(backtrace, r"#0 +node::main \(\)\s+at src/main\.rs:\d+")
 
 
 if __name__ == "__main__":
