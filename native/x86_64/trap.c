@@ -2,9 +2,12 @@
  * running thread's registers in a signal frame. On return, it loads whatever registers the frame
  * then holds, so copying another thread's registers there switches threads.
  *
- * The handler runs on its own stack with all signals blocked, so it is never reentered and leaves
- * no trace on the program's stacks. The launcher and the program each have a C library, whose
- * thread-local data is found through FS. The handler must switch FS before it calls anything. */
+ * That return is itself a slow system call, so the handler usually jumps to the thread instead. It
+ * may therefore block no signal, and it does nothing when a signal interrupts the handler itself.
+ *
+ * The handler runs on its own stack, so it leaves no trace on the program's stacks. The launcher
+ * and the program each have a C library, whose thread-local data is found through FS. The handler
+ * must switch FS before it calls anything. */
 #include "cpu.h"
 #include "steps.h"
 #include "world.h"
@@ -24,8 +27,10 @@
 
 enum { HANDLER_STACK_SIZE = 256 << 10 };
 
+static char handler_stack[HANDLER_STACK_SIZE];
 static struct thread *running;
 static uint64_t own_thread_pointer;
+static uint64_t vector_features; /* The parts of the processor's state that a signal frame holds. */
 static mcontext_t *frame;
 
 /* Returns the thread that continues after the signal. */
@@ -66,6 +71,7 @@ static void prepare_first_thread(struct registers *first)
     struct _xstate *vectors = (void *)first->vectors;
     memcpy(&format, (char *)frame->fpregs + SOFTWARE_BYTES_OFFSET, sizeof format);
     cpu_vectors_size = format.extended_size;
+    vector_features = format.xstate_bv;
     if (format.magic1 != FP_XSTATE_MAGIC1 || cpu_vectors_size > sizeof first->vectors)
         steps_refuse("Orrery does not know the registers of this processor");
     memcpy(vectors, frame->fpregs, cpu_vectors_size);
@@ -74,8 +80,7 @@ static void prepare_first_thread(struct registers *first)
 }
 
 /* This is a function of its own, so that no access to errno can move across a switch of FS. */
-__attribute__((noinline)) static uint64_t switch_thread(const siginfo_t *info,
-                                                        uint64_t thread_pointer)
+__attribute__((noinline)) static void switch_thread(const siginfo_t *info, uint64_t thread_pointer)
 {
     struct registers *saved = &running->registers;
     if (cpu_vectors_size == 0) {
@@ -87,20 +92,61 @@ __attribute__((noinline)) static uint64_t switch_thread(const siginfo_t *info,
         saved->thread_pointer = thread_pointer;
         running = dispatch(running, info);
     }
-    memcpy(frame->gregs, running->registers.general, sizeof(gregset_t));
-    memcpy(frame->fpregs, running->registers.vectors, cpu_vectors_size);
-    if (spin_is_stepping())
-        frame->gregs[REG_EFL] |= TRAP_FLAG;
-    return running->registers.thread_pointer;
+}
+
+/* Loads a thread's registers without the kernel's help. The jump needs its destination in RCX,
+ * which is where the SYSCALL instruction has left it. The stack pointer is loaded last, because a
+ * tick of the timer then takes the registers for the thread's own. */
+static _Noreturn void jump_to_thread(const struct registers *r)
+{
+    __attribute__((used)) static greg_t stack_pointer __asm__("next_stack_pointer");
+    stack_pointer = r->general[REG_RSP];
+    _writefsbase_u64(r->thread_pointer);
+    /* The list of names has the order of a gregset_t. */
+    __asm__ volatile("xrstor64 (%%rsi)\n"
+                     "pushq %c[flags](%%rcx)\n"
+                     "popfq\n"
+                     ".set slot, 0\n"
+                     ".irp name, r8,r9,r10,r11,r12,r13,r14,r15,rdi,rsi,rbp,rbx,rdx,rax,rcx\n"
+                     "mov 8*slot(%%rcx), %%\\name\n"
+                     ".set slot, slot + 1\n"
+                     ".endr\n"
+                     "mov next_stack_pointer(%%rip), %%rsp\n"
+                     "jmp *%%rcx"
+                     :
+                     : "c"(r->general), "S"(r->vectors), "a"((uint32_t)vector_features),
+                       "d"((uint32_t)(vector_features >> 32)), [flags] "i"(REG_EFL * sizeof(greg_t))
+                     : "memory");
+    __builtin_unreachable();
+}
+
+/* A tick of the timer is dropped. A fault means that the program has passed a bad pointer to a
+ * call, and it ends the process when the instruction is repeated. */
+static void on_nested_signal(int number)
+{
+    if (number != SIGVTALRM)
+        (void)signal(number, SIG_DFL);
 }
 
 static void on_signal(int number, siginfo_t *info, void *context)
 {
+    mcontext_t *interrupted = &((ucontext_t *)context)->uc_mcontext;
+    if ((uintptr_t)interrupted->gregs[REG_RSP] - (uintptr_t)handler_stack < sizeof handler_stack) {
+        on_nested_signal(number);
+        return;
+    }
     const uint64_t thread_pointer = _readfsbase_u64();
-    (void)number;
     _writefsbase_u64(own_thread_pointer);
-    frame = &((ucontext_t *)context)->uc_mcontext;
-    _writefsbase_u64(switch_thread(info, thread_pointer));
+    frame = interrupted;
+    switch_thread(info, thread_pointer);
+    const struct registers *next = &running->registers;
+    if (next->general[REG_RCX] == next->general[REG_RIP] && !spin_is_stepping())
+        jump_to_thread(next);
+    memcpy(frame->gregs, next->general, sizeof(gregset_t));
+    memcpy(frame->fpregs, next->vectors, cpu_vectors_size);
+    if (spin_is_stepping())
+        frame->gregs[REG_EFL] |= TRAP_FLAG;
+    _writefsbase_u64(next->thread_pointer);
 }
 
 void cpu_show_failed_thread(const struct thread *t)
@@ -139,10 +185,9 @@ void cpu_trap_calls(void)
 
 void cpu_run(uintptr_t entry, uintptr_t stack)
 {
-    static char handler_stack[HANDLER_STACK_SIZE];
     static const int handled[] = {SIGSYS, SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGVTALRM};
-    struct sigaction action = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK};
-    (void)sigfillset(&action.sa_mask);
+    const struct sigaction action = {.sa_sigaction = on_signal,
+                                     .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART};
     (void)sigaltstack(&(stack_t){.ss_sp = handler_stack, .ss_size = sizeof handler_stack}, NULL);
     for (size_t i = 0; i < sizeof handled / sizeof *handled; i++)
         (void)sigaction(handled[i], &action, NULL);
