@@ -10,6 +10,11 @@ endif()
 add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
+if(ORRERY_SANITIZE STREQUAL "address")
+    # A position-independent test program has 20 MB of relocations, which slow both its link and its start.
+    add_link_options(-no-pie)
+endif()
+
 if(ORRERY_SANITIZE)
     # Optimizing instrumented code triples its compile time, which pays only where tests spend their time.
     set(hot "$<FILTER:$<TARGET_PROPERTY:NAME>,INCLUDE,^(node_(base|core|modules|store)|observer_history|core_(attention|backpropagation|tokenization))$>")

@@ -310,7 +310,8 @@ install_packages() {
     local -a apt=("${as[@]+"${as[@]}"}" env DEBIAN_FRONTEND=noninteractive apt-get)
     # shellcheck disable=SC2086
     {
-        "${apt[@]}" update -q >&2 &&
+        { [ -n "${package_lists_updated-}" ] || "${apt[@]}" update -q >&2; } &&
+            package_lists_updated=yes &&
             "${apt[@]}" install -q -y --no-install-recommends $1 >&2
     } || refuse "the packages could not be fetched or installed (see above). Check your network connection. To install them yourself, run: $2"
 }

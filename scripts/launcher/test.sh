@@ -101,5 +101,7 @@ run_tests() {
         exit 1
     }
     mkdir -p "$ORRERY_ARTEFACTS"
+    # Each test has a private cache folder, where Go would compile its standard library again.
+    export GOCACHE=$build/runtimes/go-cache
     ORRERY_CHROMIUM=${ORRERY_CHROMIUM:-$(find_browser)} exec "${runner[@]}" "$@"
 }

@@ -120,6 +120,5 @@ def check_go():
 with tempfile.TemporaryDirectory() as scratch:
     os.chdir(scratch)
     os.environ.update(XDG_STATE_HOME=scratch, XDG_RUNTIME_DIR=scratch)
-    os.environ.setdefault("GOCACHE", f"{os.environ.get('ORRERY_BUILD', scratch)}/runtimes/go-cache")
     {"libraries": check_libraries, "go": check_go}[part]()
 sys.exit(bool(failures))

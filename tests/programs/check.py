@@ -35,8 +35,7 @@ def build(source):
         subprocess.run(["cc", "-std=c11", "-Wall", "-Wextra", "-Werror", source, "-o", binary], check=True)
     elif source.suffix == ".go":
         files = [shutil.copy(file, binary.parent) for file in (source, STARTERS / "go/orrery.go")]
-        cache = {"GOCACHE": str(scratch / "go-cache")}  # Go would otherwise write to the home folder.
-        subprocess.run(["go", "build", "-o", binary, *files], env=os.environ | cache, check=True)
+        subprocess.run(["go", "build", "-o", binary, *files], check=True)
     else:
         return [sys.executable if source.suffix == ".py" else "node", source]
     return [binary]

@@ -9,7 +9,7 @@ root=${ORRERY_ROOT:?} runtimes=${ORRERY_BUILD:?}/runtimes
 . "$root/scripts/launcher/sources.sh"
 
 check() { # NODE PYTHON GO
-    GOCACHE=$runtimes/go-cache python3 -B "$root/tests/programs/launchers.py" "$ORRERY_BIN/orrery" "$@"
+    python3 -B "$root/tests/programs/launchers.py" "$ORRERY_BIN/orrery" "$@"
 }
 
 # Unpacks the distribution's Node.js without installing it. Unlike other builds, it depends on libnode.
