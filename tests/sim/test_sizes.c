@@ -45,7 +45,7 @@ static void clusters_around_an_internal_limit_pass(void **state)
         {.protocol = "raft", .nodes = 16},                     /* Voters. */
         {.protocol = "raft", .nodes = 32},                     /* Words in a command. */
         {.protocol = "kafka", .nodes = 16},                    /* Controllers. */
-        {.protocol = "twopc", .nodes = 39},                    /* Participants. */
+        {.protocol = "twopc", .nodes = 40},                    /* Participants. */
         {.protocol = "lamport", .nodes = 15},                  /* Vector clocks. */
         {.protocol = "gossip", .nodes = 12},                   /* Nodes in a partition. */
         {.protocol = "heartbeat", .nodes = 25, .aimed = true}, /* Shuffled nodes. */
@@ -56,6 +56,20 @@ static void clusters_around_an_internal_limit_pass(void **state)
         expect_trial_passes(wish, 1);
         wish.nodes++;
         expect_trial_passes(wish, 1);
+    }
+}
+
+static void sizes_that_worked_in_a_release_are_accepted(void **state)
+{
+    static const struct trial_wish sizes[] = {
+        {.protocol = "twopc", .nodes = 42},     {.protocol = "quorum", .nodes = 80},
+        {.protocol = "raft", .nodes = 300},     {.protocol = "kafka", .nodes = 193},
+        {.protocol = "limiter", .nodes = 1025}, {.protocol = "eventual", .nodes = 65}};
+    (void)state;
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        char why[300];
+        if (!preset_allows_nodes(sizes[i].protocol, sizes[i].nodes, why, sizeof why))
+            fail_msg("%s", why);
     }
 }
 
@@ -104,6 +118,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_smallest_clusters_pass),
         cmocka_unit_test(clusters_around_an_internal_limit_pass),
+        cmocka_unit_test(sizes_that_worked_in_a_release_are_accepted),
         cmocka_unit_test(the_largest_clusters_pass_and_cannot_grow),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

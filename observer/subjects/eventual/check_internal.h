@@ -8,7 +8,7 @@
 #include "subjects/eventual/eventual.h"
 
 enum {
-    REPLICAS_TRACKED = 64,
+    REPLICAS_TRACKED = 65, /* A replica and its 64 peers. */
     KEYS_TRACKED = 1 << 17,
     KEY_SLOTS = 1 << 14,
     REPORTED_MAX = 64,

@@ -4,7 +4,7 @@
 /* The sandbox's defaults. Background synchronization (anti-entropy) runs less often than usual, so
  * that individual updates are easy to see. */
 const struct preset eventual_preset = {
-    .nodes_max = 64,
+    .nodes_max = 65,
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 100,

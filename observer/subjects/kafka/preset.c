@@ -5,7 +5,6 @@
  * brokers' session timeout is shorter. The producers alternate between two keys that hash to
  * different partitions. */
 const struct preset kafka_preset = {
-    .nodes_max = 192,
     .latency_ms = 40,
     .pace = 0.1,
     .formed_ms = 2500,

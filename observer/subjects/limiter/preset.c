@@ -4,7 +4,6 @@
 /* The sandbox's defaults. There is one traffic generator, and one gateway for each of the five rate
  * limiting algorithms. */
 const struct preset limiter_preset = {
-    .nodes_max = 1024,
     .nodes = 6,
     .latency_ms = 100,
     .pace = 0.25,

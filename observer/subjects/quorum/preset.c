@@ -4,7 +4,6 @@
 /* The sandbox's defaults. Requests go to the two nodes that are not replicas, so every request
  * crosses the network. */
 const struct preset quorum_preset = {
-    .nodes_max = 64,
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 100,

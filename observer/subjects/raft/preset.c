@@ -4,7 +4,6 @@
 /* The sandbox's defaults. Pre-vote is off, so an election takes the single round of voting that the
  * Raft paper describes. */
 const struct preset raft_preset = {
-    .nodes_max = 192,
     .latency_ms = 20,
     .pace = 0.05,
     .formed_ms = 1000,

@@ -5,7 +5,6 @@
  * Participants are in doubt only briefly, so a breakpoint is needed to kill the coordinator at that
  * moment. The timeouts are shorter than usual, so that a silent node is noticed soon. */
 const struct preset twopc_preset = {
-    .nodes_max = 40,
     .latency_ms = 100,
     .pace = 0.25,
     .formed_ms = 200,
