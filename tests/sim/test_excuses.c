@@ -58,6 +58,22 @@ static void a_power_failure_loses_acknowledged_data(void **state)
            "history/durability", "1 restart may have lost *; 1 key had lost its acknowledged *");
 }
 
+static void an_allowed_unclean_election_loses_acknowledged_data(void **state)
+{
+    (void)state;
+    static const char *const permissions[] = {
+        "set n1-n3 unclean_leader_election_enable=true",
+        "do n1 config lamps unclean.leader.election.enable=true", NULL};
+    for (size_t i = 0; i < sizeof permissions / sizeof *permissions; i++)
+        expect((struct play){"kafka",
+                             {{"set n1-n3 replica_lag_time_max_ms=1000 min_insync_replicas=1", 100},
+                              {"set n2,n3 replica_fetcher_enable=false", 5000},
+                              {permissions[i] ? permissions[i] : "heal", 1000},
+                              {"kill n1", 10000}},
+                             permissions[i] ? NULL : "unclean_leader_election_enable=true"},
+               "kafka/confirmed", "[1-9]* were lost, which is allowed *unclean election*");
+}
+
 static void a_removal_loses_data(void **state)
 {
     (void)state;
@@ -129,6 +145,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_power_failure_loses_acknowledged_data),
+        cmocka_unit_test(an_allowed_unclean_election_loses_acknowledged_data),
         cmocka_unit_test(a_removal_loses_data),
         cmocka_unit_test(removing_a_receiver_loses_no_key),
         cmocka_unit_test(removing_a_receiver_loses_its_writes),

@@ -375,6 +375,8 @@ static void on_event(void *checker, const struct entry *e, int trace)
     struct kafka_check *c = checker;
     if (e->head.body == ORRERY__EVENT__BODY_OPERATOR)
         kafka_excuse_removed_replicas(c);
+    if (e->node != 0)
+        kafka_note_unclean_permission(c, e);
     if (e->node == 0)
         kafka_flag_possible_data_loss(c);
     else if (e->head.body == ORRERY__EVENT__BODY_START)

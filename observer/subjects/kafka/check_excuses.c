@@ -1,17 +1,95 @@
 /* Kafka acknowledges records before it syncs them, so a power or disk failure can erase them from
- * every in-sync replica. So can removing those replicas. Such a loss is no violation, but the
- * verdict reports it. */
+ * every in-sync replica. So can removing those replicas, or an unclean election that the user has
+ * allowed. Such a loss is no violation, but the verdict reports it. */
 #include "subjects/kafka/check_internal.h"
 
 #include "base/must.h"
 #include "base/wire.h"
 
 #include <string.h>
+#include <strings.h>
 
-enum { VIEW_BODY = 1 }; /* The field number in orrery.View. */
+enum { VIEW_BODY = 1, REQUEST_BODY = 4 }; /* The field numbers in orrery.View and Request. */
+enum { API_KEY_AT = 4 };                  /* The key follows a request's length. */
+enum { CREATE_TOPICS = 19, ALTER_CONFIGS = 33, ELECT_LEADERS = 43, INCREMENTAL_ALTER_CONFIGS = 44 };
 
 static const char unsynced[] =
     "Kafka acknowledges before it syncs, and a power or disk failure hit the in-sync replicas";
+
+static const struct loss lost_unsynced = {{"record acknowledged with acks=all was lost",
+                                           "records acknowledged with acks=all were lost",
+                                           unsynced},
+                                          "",
+                                          "acknowledged record"};
+static const struct loss lost_by_election = {
+    {"record acknowledged with acks=all was lost", "records acknowledged with acks=all were lost",
+     "an unclean election chose a replica that was not in sync"},
+    "",
+    "acknowledged record"};
+
+/* The brokers and the topics spell the name of the setting differently. */
+static bool enables_unclean_elections(const char *name, const char *value)
+{
+    return strncmp(name, "unclean", strlen("unclean")) == 0 && strcasecmp(value, "true") == 0;
+}
+
+static bool settings_allow_unclean(Orrery__KeyValue *const *settings, size_t n)
+{
+    bool allows = false;
+    for (size_t i = 0; i < n; i++)
+        allows |= enables_unclean_elections(settings[i]->key, settings[i]->value);
+    return allows;
+}
+
+static bool command_allows_unclean(struct bytes payload)
+{
+    Orrery__Order *m = orrery__order__unpack(NULL, payload.len, payload.base);
+    bool allows = false;
+    for (size_t i = 0; m && i < m->n_words; i++) {
+        const char *equals = strchr(m->words[i], '=');
+        allows |= equals && enables_unclean_elections(m->words[i], equals + 1);
+    }
+    orrery__order__free_unpacked(m, NULL);
+    return allows;
+}
+
+/* An event may hold only the start of a request, so the type of the request has to suffice. */
+static bool request_may_allow_unclean(struct bytes frame)
+{
+    const int key =
+        frame.len < API_KEY_AT + 2 || frame.base[API_KEY_AT] ? -1 : frame.base[API_KEY_AT + 1];
+    return key == CREATE_TOPICS || key == ALTER_CONFIGS || key == ELECT_LEADERS ||
+           key == INCREMENTAL_ALTER_CONFIGS;
+}
+
+void kafka_note_unclean_permission(struct kafka_check *c, const struct entry *e)
+{
+    const struct bytes payload = e->head.payload;
+    if (e->head.body == ORRERY__EVENT__BODY_START) {
+        const Orrery__Instance *broker =
+            witness_instance(check_witness(c->check, e->node), "kafka");
+        c->unclean_allowed |=
+            broker && settings_allow_unclean(broker->settings, broker->n_settings);
+    } else if (e->head.body == ORRERY__EVENT__BODY_SETTING) {
+        Orrery__Setting *m = orrery__setting__unpack(NULL, payload.len, payload.base);
+        c->unclean_allowed |= m && settings_allow_unclean(m->settings, m->n_settings);
+        orrery__setting__free_unpacked(m, NULL);
+    } else if (e->head.body == ORRERY__EVENT__BODY_ORDER) {
+        c->unclean_allowed |= command_allows_unclean(payload);
+    } else if (e->head.body == ORRERY__EVENT__BODY_REQUEST) {
+        c->unclean_allowed |= request_may_allow_unclean(wire_bytes(payload, REQUEST_BODY));
+    }
+}
+
+void kafka_forget_acks(struct partition_model *s, bool by_election)
+{
+    s->acked = (struct acked_prefix){0};
+    /* Also forget the acknowledgments that may still be on their way to producers. */
+    memset(s->acks, 0, sizeof s->acks);
+    s->n_sent = 0;
+    s->power_loss = true;
+    s->pending_loss = !s->n_acked_ranges ? NULL : by_election ? &lost_by_election : &lost_unsynced;
+}
 
 void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t end)
 {
@@ -35,19 +113,19 @@ void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t
 
 void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end)
 {
-    static const struct loss lost = {{"record acknowledged with acks=all was lost",
-                                      "records acknowledged with acks=all were lost", unsynced},
-                                     "",
-                                     "acknowledged record"};
-    if (!s->awaits_log_end || log_end < 0)
+    const struct loss *lost = s->pending_loss;
+    if (!lost || log_end < 0)
         return;
-    s->awaits_log_end = false;
+    s->pending_loss = NULL;
     while (s->n_acked_ranges && s->acked_ranges[s->n_acked_ranges - 1].end > log_end) {
         struct offset_range *last = &s->acked_ranges[s->n_acked_ranges - 1];
         int64_t kept_end = last->from > log_end ? last->from : log_end;
-        check_excuse_loss(
-            c->check, check_find(c->check, "kafka", "confirmed"),
-            (struct excused_loss){&lost, (uint64_t)(last->end - kept_end), s->leader});
+        const uint64_t count = (uint64_t)(last->end - kept_end);
+        struct finding *f = check_find(c->check, "kafka", "confirmed");
+        if (lost == &lost_by_election) /* The narrator reports this loss, with its causes. */
+            finding_excuse(f, &lost->excuse, count);
+        else
+            check_excuse_loss(c->check, f, (struct excused_loss){lost, count, s->leader});
         last->end = kept_end;
         s->n_acked_ranges -= last->from == last->end;
     }
@@ -58,7 +136,7 @@ void kafka_read_log_ends(struct kafka_check *c, const struct entry *view)
     const Orrery__Instance *broker = witness_instance(check_witness(c->check, view->node), "kafka");
     bool wanted = false;
     for (uint32_t i = 0; i < c->n_partitions; i++)
-        wanted |= c->partitions[i]->awaits_log_end && c->partitions[i]->leader == view->node;
+        wanted |= c->partitions[i]->pending_loss && c->partitions[i]->leader == view->node;
     if (!wanted || !broker || broker->number != view->head.instance)
         return;
     struct bytes body = wire_bytes(view->head.payload, VIEW_BODY);
@@ -109,12 +187,13 @@ void kafka_excuse_removed_replicas(struct kafka_check *c)
 
 void kafka_excuse_unknown_log_ends(struct kafka_check *c)
 {
-    static const struct excuse possible = {"partition may have lost acknowledged records",
-                                           "partitions may have lost acknowledged records",
-                                           unsynced};
+    static const struct excuse possible = {
+        "partition may have lost acknowledged records",
+        "partitions may have lost acknowledged records",
+        "a power or disk failure or an unclean election preceded the end of the run"};
     kafka_excuse_removed_replicas(c);
     for (uint32_t i = 0; i < c->n_partitions; i++)
-        if (c->partitions[i]->awaits_log_end && !c->partitions[i]->isr_removed)
+        if (c->partitions[i]->pending_loss && !c->partitions[i]->isr_removed)
             finding_excuse(check_find(c->check, "kafka", "confirmed"), &possible, 1);
 }
 

@@ -90,7 +90,7 @@ struct partition_model {
     char *topic;
     uint32_t index;
     bool compacted;  /* True once any replica is compacted, after which the replicas may differ. */
-    bool power_loss; /* True if a power failure may have lost acknowledged records. */
+    bool power_loss; /* True if a power failure or an allowed election may have lost records. */
     bool forked;     /* True if an unclean election may have lost acknowledged records. */
     uint32_t leader;
     int32_t epoch;
@@ -101,8 +101,8 @@ struct partition_model {
     struct acked_prefix acked;
     struct offset_range *acked_ranges; /* The records that were acknowledged with acks=all. */
     uint32_t n_acked_ranges, acked_ranges_cap;
-    /* True if the leader may have lost some of them, and has not yet shown where its log ends. */
-    bool awaits_log_end;
+    /* Why the leader may have lost some of them, until it has shown where its log ends. */
+    const struct loss *pending_loss;
     bool isr_removed; /* The removal of every in-sync replica has been reported. */
     /* Recent acknowledgments to producers, whatever their `acks` setting. The index is the end
      * offset modulo ACKS_MAX. */
@@ -193,6 +193,7 @@ struct kafka_check {
     uint32_t n_endings;
     /* True if the workers' committed offsets moved backward, so duplicate results are expected. */
     bool rewound;
+    bool unclean_allowed; /* True once the user may have allowed an unclean election. */
 };
 
 struct finding *kafka_count_check(struct kafka_check *c, const char *invariant);
@@ -222,6 +223,9 @@ void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t
 void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end);
 void kafka_read_log_ends(struct kafka_check *c, const struct entry *view);
 void kafka_excuse_unknown_log_ends(struct kafka_check *c); /* Call this at the end of the run. */
+void kafka_note_unclean_permission(struct kafka_check *c, const struct entry *e);
+/* Excuses the new leader for lacking records, after an unclean election or else a power failure. */
+void kafka_forget_acks(struct partition_model *s, bool by_election);
 void kafka_excuse_removed_replicas(struct kafka_check *c);
 /* Returns `after_loss`. If it is true, the invariant's verdict mentions one more unchecked case. */
 bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss);

@@ -184,16 +184,6 @@ static bool is_unavoidable_loss(const struct kafka_check *c, struct partition_mo
     return true;
 }
 
-static void forget_acks_after_power_loss(struct partition_model *s)
-{
-    s->acked = (struct acked_prefix){0};
-    /* Also forget the acknowledgments that may still be on their way to producers. */
-    memset(s->acks, 0, sizeof s->acks);
-    s->n_sent = 0;
-    s->power_loss = true;
-    s->awaits_log_end = s->n_acked_ranges > 0;
-}
-
 void kafka_update_isr(struct kafka_check *c, struct partition_model *s, const uint32_t *nodes,
                       size_t n, bool caught_up)
 {
@@ -304,8 +294,9 @@ void kafka_on_leader_change(struct kafka_check *c, const struct entry *e, const 
     s->epoch = m->epoch;
     s->leader = m->leader;
     s->forked = s->forked || !m->clean;
-    if (is_unavoidable_loss(c, s))
-        forget_acks_after_power_loss(s);
+    const bool by_election = !m->clean && c->unclean_allowed;
+    if (by_election || is_unavoidable_loss(c, s))
+        kafka_forget_acks(s, by_election);
     kafka_check_leader_log_start(c, e, s, may_have_lost_data(c, log));
     check_leader_has_acked_records(c, e, s, INT64_MAX);
     kafka_update_isr(c, s, m->in_sync, m->n_in_sync, first);
