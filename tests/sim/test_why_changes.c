@@ -322,6 +322,8 @@ static const struct story {
       "!kill n1"},
      "unclean_leader_election_enable was turned on",
      "Data loss"},
+    {"kafka", {"!set producers acks=1", "!cut n1/n2,n3"}, "because acks was set to 1", "Data loss"},
+    {"kafka", {"!set producers acks=0", "!cut n1/n2,n3"}, "because acks was set to 0", "Data loss"},
     {"hashing", {"do n1 fill photo 100", "!remove n3"}, "existed only on n3", "Removing n3 lost"},
     {"raft",
      {"do n1 transfer n1", "set all pre_vote=true", "!set all pre_vote=false", "!partition n2",

@@ -17,6 +17,7 @@ struct acknowledged_range {
     int64_t from, to;
     uint32_t broker;
     bool lost;
+    uint32_t weakened_by; /* The command that stopped the producer from using acks=all, or 0. */
 };
 
 struct partition_story {
@@ -64,9 +65,10 @@ struct broker_story {
 };
 
 struct batch_story {
-    uint32_t incident; /* The incident that describes this batch, or 0. */
-    uint32_t stalled;  /* The fault that made an attempt to send this batch fail, or 0. */
-    uint32_t producer; /* This is 0 once the producer is done with the batch. */
+    uint32_t weakened_by; /* As in struct acknowledged_range. */
+    uint32_t incident;    /* The incident that describes this batch, or 0. */
+    uint32_t stalled;     /* The fault that made an attempt to send this batch fail, or 0. */
+    uint32_t producer;    /* This is 0 once the producer is done with the batch. */
     uint32_t number, partition, broker, failures;
     int64_t offset, producer_id, producer_epoch, sequence;
     uint32_t appended_by;
@@ -104,8 +106,9 @@ struct kafka_client_story {
     char topic[TOPIC_NAME_SIZE];
     int64_t producer_id;
     uint64_t joined_ns, sent_ns;
-    uint32_t stalled; /* The ID of the fault that explains the producer's latest failure. */
-    char acks;        /* The first character of the producer's setting. */
+    uint32_t stalled;     /* The ID of the fault that explains the producer's latest failure. */
+    uint32_t weakened_by; /* The latest command that set `acks` to less than all. */
+    char acks;            /* The first character of the producer's setting. */
     bool is_consumer;
     bool overran; /* The consumer last left its group because it exceeded its poll interval. */
     bool revoked; /* The consumer has given up a partition since its latest assignment. */
@@ -232,7 +235,7 @@ void kafka_describe_other_topics(const struct tracker *t, struct outlook *o);
 void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_t offset);
 void kafka_track_acknowledgment(struct tracker *t, const void *trace);
 void kafka_deliver_acknowledgment(struct tracker *t, struct partition_story *p, uint32_t broker,
-                                  int64_t offset);
+                                  int64_t offset, uint32_t weakened_by);
 void kafka_track_log_ends(struct tracker *t, const struct entry *view);
 void kafka_narrate_truncation(struct tracker *t, const void *trace);
 
@@ -302,7 +305,7 @@ void kafka_report_successful_write(struct tracker *t, uint32_t partition);
 struct causes kafka_causes_of_unclean_election(const struct tracker *t,
                                                const struct partition_story *p, uint32_t winner);
 struct causes kafka_causes_of_loss(const struct tracker *t, const struct partition_story *p,
-                                   uint32_t broker);
+                                   uint32_t broker, uint32_t weakened_by);
 void kafka_track_transaction(struct tracker *t, int64_t producer, bool is_open);
 void kafka_track_transactional_append(struct tracker *t, int64_t producer);
 /* Reports the stalls of external clients. Call this for every event of a broker. */

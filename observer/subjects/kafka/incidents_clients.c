@@ -167,6 +167,7 @@ void kafka_narrate_sent(struct tracker *t, const void *trace)
     b->sequence = m->sequence;
     b->sent = t->now;
     b->needs_followers = m->acks == -1;
+    b->weakened_by = b->needs_followers ? 0 : current_client(t)->weakened_by;
     b->unresolved++;
     current_client(t)->sending = b;
     current_client(t)->sent_ns = t->now.ns;
@@ -216,10 +217,20 @@ void kafka_track_client_start(struct tracker *t, uint32_t node)
     (void)snprintf(c->topic, sizeof c->topic, "%s", topic);
     c->uses = produces && kafka_follows_topic(k, topic) ? UINT32_MAX : 0;
     c->acks = *find_text(m->settings, m->n_settings, "acks", usual.acks);
-    c->joining = c->leaving = 0;
+    c->joining = c->leaving = c->weakened_by = 0;
     memset(c->queued, 0, sizeof c->queued);
     for (struct batch_story *b = k->batches; b < k->batches + NARRATED_BATCHES; b++)
         b->producer = b->producer == node ? 0 : b->producer;
+}
+
+static void change_acks(struct tracker *t, struct kafka_client_story *c, char acks)
+{
+    struct incident *command = cause_of_setting(t, t->now.node, NULL);
+    if (acks != c->acks && (acks == '0' || acks == '1') && command) {
+        command->action = clause_of("acks was set to %c", acks);
+        c->weakened_by = command->id;
+    }
+    c->acks = acks;
 }
 
 /* A message is assumed to carry the batch that the client has just reported sending. */
@@ -231,7 +242,7 @@ void kafka_narrate_client_event(struct tracker *t, const struct entry *e)
             ? tracker_unpack(t, &orrery__setting__descriptor, e->head.payload)
             : NULL;
     if (m)
-        c->acks = *find_text(m->settings, m->n_settings, "acks", &c->acks);
+        change_acks(t, c, *find_text(m->settings, m->n_settings, "acks", &c->acks));
     if (e->head.body != BODY(SEND) || !c->sending)
         return;
     c->sending->sent = t->now;
@@ -360,7 +371,7 @@ void kafka_narrate_acknowledged(struct tracker *t, const void *trace)
     }
     kafka_deliver_acknowledgment(
         t, kafka_track_partition(t, current_client(t)->topic, (int32_t)m->partition),
-        t->nodes[t->now.node].input_from, m->offset);
+        t->nodes[t->now.node].input_from, m->offset, b ? b->weakened_by : 0);
     kafka_report_successful_write(t, m->partition);
     if (!b)
         return;

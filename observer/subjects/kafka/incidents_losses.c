@@ -9,7 +9,8 @@
 static void add_range(struct partition_story *p, struct acknowledged_range range)
 {
     for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++)
-        if (r->broker == range.broker && r->lost == range.lost && r->to == range.from) {
+        if (r->broker == range.broker && r->lost == range.lost && r->to == range.from &&
+            r->weakened_by == range.weakened_by) {
             r->to = range.to;
             return;
         }
@@ -43,7 +44,8 @@ static void report_loss(struct tracker *t, struct partition_story *p,
                  COUNT(s->total, "record", "records"));
     incident_harm_headline(x, s, "The cluster lost %s",
                            COUNT(s->total, "acknowledged record", "acknowledged records"));
-    blame_loss(t, x, kafka_causes_of_loss(t, p, range.broker));
+    const struct causes causes = kafka_causes_of_loss(t, p, range.broker, range.weakened_by);
+    blame_loss(t, x, causes);
     if (!is_narrated(k, p)) {
         step_say(step_add_harm(t, x, "other topic", FACT(LOST), node_bit(range.broker)),
                  "The loss affected the topic %s.", TOPIC_NAME(kafka_topic_of(k, p)));
@@ -61,6 +63,7 @@ static void report_loss(struct tracker *t, struct partition_story *p,
         s = step_add_harm(t, x, "lost records", FACT(LOST), node_bit(range.broker));
         step_say(s, "n%u became the leader without this batch.", p->acting_leader);
         incident_harm_headline(x, s, "n%u acknowledged the write, but it was lost", range.broker);
+        blame_loss(t, x, causes);
     }
 }
 
@@ -82,6 +85,7 @@ static void report_silent_losses(struct tracker *t, const struct partition_story
             step_add_harm(t, x, "unacknowledged", FACT(LOST), node_bit(b->appended_by));
         step_say(s, "n%u was missing data that had been sent with acks=0.", t->now.node);
         incident_harm_headline(x, s, "The cluster lost data that was sent with acks=0");
+        blame_loss(t, x, kafka_causes_of_loss(t, p, b->appended_by, b->weakened_by));
     }
 }
 
@@ -89,10 +93,10 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
 {
     if (p->acting_leader != t->now.node) {
         p->takeovers[p->acting_leader] = offset;
+        p->acting_leader = t->now.node;
         if (is_narrated(t->state, p))
             report_silent_losses(t, p, offset);
     }
-    p->acting_leader = t->now.node;
     for (struct acknowledged_range *r = p->in_flight; r < p->in_flight + NARRATED_RANGES; r++)
         r->lost |= r->from >= offset;
     for (struct acknowledged_range *r = p->ranges; r < p->ranges + NARRATED_RANGES; r++) {
@@ -106,12 +110,13 @@ void kafka_check_leader_log(struct tracker *t, struct partition_story *p, int64_
 }
 
 void kafka_deliver_acknowledgment(struct tracker *t, struct partition_story *p, uint32_t broker,
-                                  int64_t offset)
+                                  int64_t offset, uint32_t weakened_by)
 {
     for (size_t i = 1; p && broker && i <= NARRATED_RANGES; i++) {
         struct acknowledged_range *r = &p->in_flight[(p->n_in_flight - i) % NARRATED_RANGES];
         if (r->broker != broker || r->from != offset)
             continue;
+        r->weakened_by = weakened_by;
         if (r->lost)
             report_loss(t, p, *r);
         else
@@ -136,9 +141,9 @@ void kafka_track_acknowledgment(struct tracker *t, const void *trace)
     bool lost = p->acting_leader && t->now.node != p->acting_leader &&
                 m->offset >= p->takeovers[t->now.node];
     p->in_flight[p->n_in_flight++ % NARRATED_RANGES] =
-        (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, lost};
+        (struct acknowledged_range){m->offset, m->offset + m->count, t->now.node, lost, 0};
     if (k->has_external_clients && !m->again)
-        kafka_deliver_acknowledgment(t, p, t->now.node, m->offset);
+        kafka_deliver_acknowledgment(t, p, t->now.node, m->offset, 0);
 }
 
 /* A power failure can shorten a log. Only the state that the broker reports afterward shows that.

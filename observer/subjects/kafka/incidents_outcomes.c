@@ -127,11 +127,14 @@ struct causes kafka_causes_of_unclean_election(const struct tracker *t,
 
 /* After a clean election, a record is missing only if its leader did not wait for the followers. */
 struct causes kafka_causes_of_loss(const struct tracker *t, const struct partition_story *p,
-                                   uint32_t broker)
+                                   uint32_t broker, uint32_t weakened_by)
 {
     if (p->unclean_by.n)
         return p->unclean_by;
     struct causes causes = causes_of_setting(t, p->acting_leader, "replica_fetcher_enable", 1, 1);
+    /* A leader that has restarted since the change may lack a record whatever its acks were. */
+    if (p->acting_leader != broker && t->nodes[p->acting_leader].down.repair < weakened_by)
+        causes_merge(&causes, causes_of_action(incident_get(t, weakened_by)));
     if (causes.n)
         causes_merge(&causes, causes_of_absence(t, node_bit(broker)));
     return causes;
