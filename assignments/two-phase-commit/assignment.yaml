@@ -15,6 +15,15 @@ scenarios:
     rate: 30
     latency: 5ms
     latency_distribution: exponential
+  - name: quiet
+    since: 1.6.0
+    summary: Few transactions overlap, so most transfers and reads must succeed.
+    seeds: 3
+    nodes: 4
+    duration: 12s
+    recovery: 4s
+    rate: 5
+    latency: 5ms
   - name: partitions
     summary: Nodes that can reach each other must keep transferring money during long partitions.
     nodes: 4
@@ -98,12 +107,3 @@ scenarios:
     faults: [aimed-partition, clock-origins]
     fault_interval: 40s
     settings: [liveness_ms=20000, requests_until_ms=6000]
-  - name: quiet
-    since: 1.6.0
-    summary: Few transactions overlap, so most transfers and reads must succeed.
-    seeds: 3
-    nodes: 4
-    duration: 12s
-    recovery: 4s
-    rate: 5
-    latency: 5ms
