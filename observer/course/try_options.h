@@ -101,7 +101,7 @@ static inline uint32_t try_count(uint64_t count)
     return count < UINT32_MAX ? (uint32_t)count : UINT32_MAX;
 }
 
-/* Returns how many steps the search of short runs may take. Shrinking gets as many again. */
+/* Returns how many steps the search of short runs and the shrinking may take together. */
 static inline uint64_t try_shrink_steps(const struct try_options *options)
 {
     return options->shrink_steps ? options->shrink_steps : TRY_SHRINK_STEPS;

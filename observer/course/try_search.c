@@ -8,18 +8,20 @@ static const nsec shortest_interval = 600 * NSEC_PER_MS;
 enum { FEW_NODES = 3 }; /* In each replica group. */
 /* A program that hangs uses seconds in a single step, so such a run counts as this many steps. */
 enum { STEPS_PER_HANG = 25000 };
+/* The simulator has work to do even if the program takes few steps. */
+enum { STEPS_PER_RUN_MIN = 200 };
+enum { STEPS_PER_TURN = 4000 };
 
-/* The search tries these sizes in order. The last one keeps all nodes, because some bugs need more
- * than three. */
+/* The sizes of the short runs. The last one keeps all nodes, because some bugs need more than
+ * three. */
 static const struct size {
     nsec duration;
     double share_of_rate;
     bool keeps_nodes;
-    uint64_t seeds;
 } sizes[] = {
-    {1500 * NSEC_PER_MS, 0.25, false, 200},
-    {3000 * NSEC_PER_MS, 0.5, false, 100},
-    {3000 * NSEC_PER_MS, 0.5, true, 50},
+    {1500 * NSEC_PER_MS, 0.25, false},
+    {3000 * NSEC_PER_MS, 0.5, false},
+    {3000 * NSEC_PER_MS, 0.5, true},
 };
 enum { SIZES = sizeof sizes / sizeof *sizes };
 
@@ -31,7 +33,8 @@ bool try_attempt(struct try_attempts *a, const struct try_options *o, nsec lengt
         c, o, a->programs,
         &(struct try_case_options){.steps_max = a->steps_left,
                                    .until = skips_recovery ? length + time_for_replies : 0});
-    const uint64_t steps = c->steps + (c->worst >= STEP_STOPPED ? STEPS_PER_HANG : 0);
+    const uint64_t steps = (c->steps > STEPS_PER_RUN_MIN ? c->steps : STEPS_PER_RUN_MIN) +
+                           (c->worst >= STEP_STOPPED ? STEPS_PER_HANG : 0);
     a->steps_left -= steps < a->steps_left ? steps : a->steps_left;
     return c->verdict == VERDICT_REFUTED &&
            bytes_equal(buf_bytes(&c->signature), buf_bytes(&a->failure->signature));
@@ -54,20 +57,39 @@ static struct try_options reduce_to(const struct try_options *o, const struct si
     return small;
 }
 
+/* Tries further seeds of one size until only `reserved` steps are left. */
+static bool search_size(struct try_attempts *a, struct try_options *test, uint64_t reserved,
+                        bool skips_recovery, struct try_case *c)
+{
+    while (a->steps_left > reserved) {
+        test->seed++;
+        if (try_attempt(a, test, test->duration, skips_recovery, c))
+            return true;
+        try_case_free(c);
+    }
+    return false;
+}
+
 bool try_search(struct try_attempts *a, const struct try_options *o, bool skips_recovery,
                 struct try_options *found, struct try_case *c)
 {
-    const size_t n = reduce_to(o, &sizes[0]).nodes < o->nodes ? SIZES : SIZES - 1;
+    struct try_options tests[SIZES];
+    for (size_t i = 0; i < SIZES; i++) {
+        tests[i] = reduce_to(o, &sizes[i]);
+        tests[i].seed = 0;
+    }
+    /* The sizes with few nodes take turns, because many bugs appear at only one of them. All nodes
+     * are the last resort. */
+    const uint64_t last_resort = tests[0].nodes < o->nodes ? a->steps_left / 4 : 0;
     *c = (struct try_case){0};
-    for (size_t i = 0; i < n; i++) {
-        /* Each size gets an equal share of the steps, and passes on what it does not use. */
-        const uint64_t reserved = a->steps_left - a->steps_left / (n - i);
-        const uint64_t seeds = sizes[i].seeds * try_shrink_steps(o) / TRY_SHRINK_STEPS;
-        *found = reduce_to(o, &sizes[i]);
-        for (found->seed = 1; found->seed <= seeds && a->steps_left > reserved; found->seed++) {
-            if (try_attempt(a, found, found->duration, skips_recovery, c))
-                return true;
-            try_case_free(c);
+    for (size_t turn = 0; a->steps_left > 0; turn++) {
+        struct try_options *test =
+            &tests[a->steps_left > last_resort ? turn % (SIZES - 1) : SIZES - 1];
+        const uint64_t reserved =
+            a->steps_left > STEPS_PER_TURN ? a->steps_left - STEPS_PER_TURN : 0;
+        if (search_size(a, test, reserved, skips_recovery, c)) {
+            *found = *test;
+            return true;
         }
     }
     return false;

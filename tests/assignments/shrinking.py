@@ -55,6 +55,7 @@ class Shrinking(Program):
     def test_the_report_names_the_inputs_and_ends_with_the_verdict(self):
         report = self.orrery(1, f"{TEST} -- ./node {MISTAKE}")
         self.assertRegex(report, r"(?s)A shorter run fails.*repeat the seed that failed first, run:\n[^\n]*--seed 11 ")
+        self.assertNotIn("answers reads from its own state", " ".join(report.split()))
         self.assertRegex("\n".join(report.splitlines()[-8:]), "The leader-completeness check failed: ")
         triggers = re.findall(r"e(\d+) +At ([\d.]+) s, n(\d) handled this message from (n\d).*:\n +(\{.*\})\n", report)
         self.assertTrue(triggers, report)

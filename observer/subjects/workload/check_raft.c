@@ -493,6 +493,12 @@ static void explain_history(struct run *r, struct property *p, const struct sele
     if (!p->used || p->verdict != VERDICT_REFUTED || !c || r->retrying ||
         run_find_refused_write(r, c))
         return;
+    if (r->properties[PROPERTY_LEADER_COMPLETENESS].verdict == VERDICT_REFUTED ||
+        r->properties[PROPERTY_STATE_MACHINE].verdict == VERDICT_REFUTED) {
+        property_explain(p, "The log broke one of Raft's rules in this run, which can cause such "
+                            "results. Fix that failure first.");
+        return;
+    }
     for (size_t i = 0; i < leaders->n; i++) {
         const struct reported *x = &leaders->all[i];
         newest = x->event < c->complete_event ? x : newest;
