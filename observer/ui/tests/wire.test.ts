@@ -1,5 +1,6 @@
 import { create, fromBinary, toBinary, type DescMessage } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import { typed } from '../src/model/typed.svelte';
 import { AskSchema, TellSchema, type Ask, type Tell } from '../src/wire/gen/session_pb';
 import { Wire, type Answer, type Line, type Socket } from '../src/wire/socket';
 import { splitFragment, takeToken } from '../src/wire/token';
@@ -93,6 +94,16 @@ describe('the wire', () => {
         await expect(a).resolves.toMatchObject({ case: 'done' });
         await expect(b).rejects.toThrow('no');
         expect(t.told.at(-1)).toMatchObject([{ case: 'done' }, 77]);
+    });
+    it('starts the commands in a refusal with the launcher', async () => {
+        const t = wire();
+        const socket = t.open();
+        socket.tell(1n, hailed);
+        typed.name = './orrery';
+        const asked = t.w.ask(status);
+        socket.tell(2n, refused("this orrery is busy; see 'orrery status'. Run: orrery fork"));
+        typed.name = 'orrery';
+        await expect(asked).rejects.toThrow("this orrery is busy; see './orrery status'. Run: ./orrery fork");
     });
     it('stops at a refused token', () => {
         const t = wire();

@@ -113,10 +113,12 @@ describe.runIf(site !== '')('the static site', () => {
     });
 
     it('tells the user of an old browser to update it', async () => {
-        const { page } = await visitor();
-        await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'popover'));
-        await page.goto(served.address);
-        expect(await page.getByText('too old').innerText()).toContain('Safari 17');
+        for (const feature of ['HTMLElement.prototype.popover', 'window.DecompressionStream']) {
+            const { page } = await visitor();
+            await page.addInitScript(`delete ${feature}`);
+            await page.goto(served.address);
+            expect(await page.getByText('too old').innerText()).toContain('Safari 17');
+        }
     });
 
     /** Denies the observer's worker access to storage, as a private window may. */

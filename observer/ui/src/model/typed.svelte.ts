@@ -15,6 +15,11 @@ class CommandFormatter {
         return this.inShell ? `$ ${this.name} ${command}` : command;
     }
 
+    /** Rewrites the commands in a sentence from the observer, which are in quotes or follow a colon. */
+    inSentence(sentence: string): string {
+        return sentence.replace(/('|: )orrery (?=[a-z-])/g, (_match, before: string) => `${before}${this.name} `);
+    }
+
     /** Formats a command that needs the installed program, such as "export". Returns undefined on the static site. */
     program(words: string): string | undefined {
         return this.inShell ? `${this.name} ${words}` : undefined;

@@ -1,7 +1,7 @@
 /** Replaces the page with advice if the browser is too old for it. Returns whether it did so. */
 export function refuseOldBrowser(): boolean {
-    // Popovers are the newest feature that the page needs, in all three browser engines.
-    if ('popover' in HTMLElement.prototype) return false;
+    // These are the newest features that the page needs, in all three browser engines.
+    if ('popover' in HTMLElement.prototype && 'DecompressionStream' in window) return false;
     const advice = document.createElement('p');
     advice.className = 'wrap';
     advice.textContent =

@@ -1,6 +1,7 @@
 // The connection to the observer: asks with numbers, answers that carry them, and what is told
 // without being asked. It comes back by itself when the observer does.
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
+import { typed } from '../model/typed.svelte';
 import { AskSchema, TellSchema, type Ask, type Tell } from './gen/session_pb';
 
 export type Line = 'connecting' | 'open' | 'gone' | 'refused';
@@ -107,6 +108,7 @@ export class Wire {
             return; // from a stranger, or of another version: nothing to act on
         }
         const id = Number(tell.id);
+        if (tell.kind.case === 'refused') tell.kind.value.sentence = typed.inSentence(tell.kind.value.sentence);
         if (tell.kind.case === 'hailed') {
             this.greeted = true;
             this.wait = firstWait;
