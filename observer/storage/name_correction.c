@@ -1,6 +1,6 @@
 /* Guesses whether a new name corrects an earlier one, or belongs to the next student. A wrong "yes"
- * would show a student their classmate's work, so names that differ in a digit or an initial never
- * match. ui/src/model/student-name.ts applies the same rule to drafts. */
+ * would show a student their classmate's work, so names that differ in a digit, an initial or a
+ * vowel never match. ui/src/model/student-name.ts applies the same rule to drafts. */
 #include "storage/student.h"
 
 #include "base/must.h"
@@ -37,18 +37,29 @@ static size_t letter_size(const char *text)
     return size;
 }
 
+/* Another initial or another vowel usually makes another name, as in Wang, Yang and Wong. Adding an
+ * accent does not. */
+static bool makes_other_name(char a, char b, bool is_initial)
+{
+    const bool are_letters = isalpha((unsigned char)a) && isalpha((unsigned char)b);
+    return are_letters &&
+           (is_initial || (strchr("AEIOUY", toupper(a)) && strchr("AEIOUY", toupper(b))));
+}
+
 /* One letter was added, left out or replaced, or two neighbors were swapped. */
 static bool is_typo(const char *a, const char *b)
 {
     if (count_letters(a) < WORD_LETTERS_MIN || count_letters(b) < WORD_LETTERS_MIN)
         return false;
+    const char *word = a;
     for (size_t size; (size = letter_size(a)) && strncmp(a, b, size) == 0; a += size)
         b += size;
     const char *next_a = a + letter_size(a), *next_b = b + letter_size(b);
     size_t size_a = letter_size(a), size_b = letter_size(b);
     if (isdigit((unsigned char)*a) || isdigit((unsigned char)*b))
         return false;
-    return strcmp(next_a, b) == 0 || strcmp(a, next_b) == 0 || strcmp(next_a, next_b) == 0 ||
+    return strcmp(next_a, b) == 0 || strcmp(a, next_b) == 0 ||
+           (strcmp(next_a, next_b) == 0 && !makes_other_name(*a, *b, a == word)) ||
            (strncmp(next_a, b, size_b) == 0 && strncmp(next_b, a, size_a) == 0 &&
             strcmp(next_a + size_b, next_b + size_a) == 0);
 }

@@ -138,7 +138,7 @@ class Computer implements Workspace {
         const edits = this.expected.filter(({ passed }) => !passed).sort((a, b) => b.time - a.time);
         for (const language of languageNames) {
             const latest = (owner: string) => edits.find((edit) => edit.owner === owner && edit.language === language);
-            expect(this.editor(language)).toBe(latest(this.student)?.source);
+            for (const student of students) expect(this.editor(language, student)).toBe(latest(student)?.source);
         }
     }
 }
@@ -180,7 +180,9 @@ describe.runIf(site !== '')('students who share two computers', () => {
             const files = [{ text: '', student: '', work: [] as Work[] }];
             for (const computer of computers) await computer.load();
             const [first, second] = computers as [Computer, Computer];
-            first.edit(pick(languageNames), 1);
+            const unnamed = pick(languageNames);
+            first.edit(unnamed, 1);
+            await first.test(unnamed, 1, 1 + below(first.assignment.scenarios.length));
             for (const student of students) await first.rename(student);
             await second.rename(pick(students));
 

@@ -89,6 +89,8 @@ describe.runIf(site !== '')('a student', () => {
             await openEditorAs(student);
             await editor.getByText('// unnamed work').waitFor();
         }
+        await page.goto(`${served.address}#/exercises?title=Lesson&programming=id-generator:1`);
+        await page.getByText('Your name looks like a correction of Student Onr').waitFor();
         await openEditorAs('Student Two');
         await page.getByText('This browser has code that was written as Student Onr').waitFor();
         expect(await editor.innerText()).not.toContain('unnamed work');

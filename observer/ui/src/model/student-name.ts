@@ -25,7 +25,14 @@ function isTypo(one: string, other: string): boolean {
     const restMatches = (skipA: number, skipB: number): boolean =>
         a.slice(at + skipA).join('') === b.slice(at + skipB).join('');
     const isSwapped = a[at] === b[at + 1] && a[at + 1] === b[at];
-    return restMatches(1, 0) || restMatches(0, 1) || restMatches(1, 1) || (isSwapped && restMatches(2, 2));
+    // Another initial or another vowel usually makes another name, as in Wang, Yang and Wong.
+    const makesOtherName = (at === 0 ? /^[A-Z]{2}$/ : /^[AEIOUY]{2}$/).test(`${a[at] ?? ''}${b[at] ?? ''}`);
+    return (
+        restMatches(1, 0) ||
+        restMatches(0, 1) ||
+        (restMatches(1, 1) && !makesOtherName) ||
+        (isSwapped && restMatches(2, 2))
+    );
 }
 
 /** Whether `name` has every word of `earlier`, apart from a typo in each. This must match

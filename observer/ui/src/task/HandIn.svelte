@@ -1,6 +1,7 @@
 <!-- Lets a student enter their name and download their work as a file to hand in. -->
 <script lang="ts">
     import type { Session } from '../model/session.svelte';
+    import { correctsName } from '../model/student-name';
     import Icon from '../shell/Icon.svelte';
     import BackupOffer from '../workbench/BackupOffer.svelte';
     import { browserDrafts } from '../workbench/drafts';
@@ -20,6 +21,7 @@
     const otherNames = $derived([
         ...new Set([...session.otherStudents, ...browserDrafts.otherOwners(session.assignments, session.student)]),
     ]);
+    const earlierSpellings = $derived(otherNames.filter((name) => correctsName(session.student, name)));
 
     $effect(() => {
         if (!editing && typed?.trim() === session.student) typed = undefined;
@@ -80,6 +82,12 @@
         If your work will be graded, enter your name before you start. It selects your variant of each task, so a task
         that you solved under another name counts only if your teacher accepts it.
     </p>
+    {#if earlierSpellings.length > 0}
+        <p>
+            Your name looks like a correction of {earlierSpellings.join(', ')}, so your file includes any code that was
+            written under that name. If that is another student, open each assignment and choose Reset.
+        </p>
+    {/if}
     {#if otherNames.length > 0}
         <p>
             <label
