@@ -51,7 +51,9 @@ class Case(unittest.TestCase):
         done = subprocess.run([self.program, *shlex.split(line)], cwd=self.folder, env={**os.environ, **state},
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, f"{line}\n{done.stdout}{done.stderr}")
-        return done.stdout + (done.stderr if code and "--csv" not in line else "")
+        # On a busy machine, a test also writes progress notes to stderr.
+        is_data = "--csv" in line or ("--json" in line and code == 1)
+        return done.stdout + (done.stderr if code and not is_data else "")
 
     def write(self, name, text):
         path = self.folder / name

@@ -37,15 +37,14 @@ class Shrinking(Program):
         self.repeat(result["replay"].removesuffix(MISTAKE), 0)
 
     def test_the_load_does_not_change_where_the_budget_ends(self):
-        line = f"{TEST} --shrink-steps 6000 -- ./node {MISTAKE}"
-        idle = self.orrery(1, line)
-        self.assertIn("--shrink-steps 24000", idle)
+        self.assertIn("--shrink-steps 24000", self.orrery(1, f"{TEST} --shrink-steps 6000 -- ./node {MISTAKE}"))
+        idle = self.shrink("--shrink-steps 6000")
         processors = os.sched_getaffinity(0)
         self.addCleanup(os.sched_setaffinity, 0, processors)
         os.sched_setaffinity(0, {min(processors)})
         for _ in range(3):
             self.addCleanup(self.enterContext(subprocess.Popen([sys.executable, "-c", BUSY_LOOP])).kill)
-        self.assertEqual(self.orrery(1, line), idle)
+        self.assertEqual(self.shrink("--shrink-steps 6000"), idle)
 
     def test_a_fruitless_search_falls_back_to_the_seed(self):
         result = self.shrink("--shrink-steps 1")
