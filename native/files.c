@@ -152,6 +152,17 @@ static bool asks_not_to_wait(const struct call *c)
            c->arg[2].integer & MSG_DONTWAIT;
 }
 
+static long read_input(const struct call *c)
+{
+    if (steps_unread_input() == 0 && c->arg[2].size > 0)
+        return -EAGAIN;
+    size_t copied = c->number == SYS_read ? steps_copy_input(c->arg[1].pointer, c->arg[2].size) : 0;
+    if (copied > 0)
+        return (long)copied;
+    steps_use_pipe();
+    return calls_forward(c);
+}
+
 static long transfer(struct thread *t, const struct call *c)
 {
     const struct file *f = files_get(c->arg[0].integer);
@@ -160,8 +171,7 @@ static long transfer(struct thread *t, const struct call *c)
     if (f->kind == FILE_SOCKET)
         steps_refuse("it opens a socket");
     const bool is_input = f->kind == FILE_INPUT;
-    const bool is_empty = is_input && steps_unread_input() == 0 && c->arg[2].size > 0;
-    long result = is_empty ? -EAGAIN : calls_forward(c);
+    long result = is_input ? read_input(c) : calls_forward(c);
     if (result == -EAGAIN)
         return thread_wait(t, is_input ? WAIT_INPUT : WAIT_FILE,
                            f->blocks && !asks_not_to_wait(c) ? NEVER : 0, -EAGAIN);
@@ -195,6 +205,8 @@ static long control_device(struct file *f, const struct call *c)
         f->blocks = !*(int *)c->arg[2].pointer;
         return 0;
     }
+    if (command == FIONREAD && f->kind == FILE_INPUT)
+        steps_use_pipe();
     return command == FIONBIO || command == FIONREAD || command == FIOCLEX ? calls_forward(c)
                                                                            : -ENOTTY;
 }

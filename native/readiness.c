@@ -6,6 +6,7 @@
  * deadlock. */
 #include "calls.h"
 #include "files.h"
+#include "steps.h"
 #include "threads.h"
 #include "world.h"
 
@@ -20,9 +21,12 @@
 static bool input_is_in_epoll;
 static int timers_end; /* Every timerfd is below this descriptor. */
 
-static bool depends_on_input(int fd)
+/* Returns whether a message could make the descriptor ready, and lets the kernel see that. */
+static bool watch_for_input(int fd)
 {
     enum file_kind kind = files_get(fd)->kind;
+    if (kind == FILE_INPUT)
+        steps_use_pipe();
     return kind == FILE_INPUT || (kind == FILE_EPOLL && input_is_in_epoll);
 }
 
@@ -36,16 +40,15 @@ static long wait_unless_ready(struct thread *t, long ready, bool for_input, int6
 static long wait_in_epoll(struct thread *t, const union argument *a, int64_t timeout)
 {
     long ready = epoll_wait(a[0].integer, a[1].pointer, a[2].integer, 0);
-    return wait_unless_ready(t, ready, depends_on_input(a[0].integer), timeout);
+    return wait_unless_ready(t, ready, watch_for_input(a[0].integer), timeout);
 }
 
 static long wait_in_poll(struct thread *t, struct pollfd *fds, size_t n, int64_t timeout)
 {
-    long ready = poll(fds, n, 0);
     bool for_input = false;
-    for (size_t i = 0; ready == 0 && i < n; i++)
-        for_input = for_input || depends_on_input(fds[i].fd);
-    return wait_unless_ready(t, ready, for_input, timeout);
+    for (size_t i = 0; fds && i < n; i++)
+        for_input |= fds[i].events && watch_for_input(fds[i].fd);
+    return wait_unless_ready(t, poll(fds, n, 0), for_input, timeout);
 }
 
 /* The kernel overwrites the sets, so it gets copies until the call has finished. */
@@ -60,7 +63,7 @@ static long wait_in_select(struct thread *t, const union argument *a)
         if (a[i + 1].pointer)
             memcpy(&sets[i], a[i + 1].pointer, size);
     for (int fd = 0; fd < n; fd++)
-        for_input = for_input || (FD_ISSET(fd, &sets[0]) && depends_on_input(fd));
+        for_input |= FD_ISSET(fd, &sets[0]) && watch_for_input(fd);
     long ready = select(n, &sets[0], &sets[1], &sets[2], &(struct timeval){0});
     long result = wait_unless_ready(t, ready, for_input, clocks_duration(a[4].pointer));
     for (int i = 0; i < SETS && result >= 0; i++)
@@ -124,7 +127,7 @@ long readiness_call(struct thread *t, const struct call *c)
     case SYS_epoll_create1:
         return files_add(calls_forward(c), (struct file){.kind = FILE_EPOLL});
     case SYS_epoll_ctl:
-        input_is_in_epoll = input_is_in_epoll || depends_on_input(a[2].integer);
+        input_is_in_epoll |= watch_for_input(a[2].integer);
         threads_wake_file_waiters();
         return calls_forward(c);
     case SYS_epoll_pwait:

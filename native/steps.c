@@ -3,7 +3,10 @@
  *
  * The simulator receives only whole lines of stdout, because the line that ends a step must not
  * land in the middle of a message. The clock never runs backward, and it is never more than LEAD
- * ahead of the simulator's clock. */
+ * ahead of the simulator's clock.
+ *
+ * Most programs only read() their input, so it is copied straight to them. It goes through a real
+ * pipe from the moment that the program does anything else with it, such as polling. */
 #include "steps.h"
 
 #include "cluster/native_launcher.h"
@@ -35,7 +38,8 @@ struct buffer {
     size_t size, capacity;
 };
 
-static struct buffer input, output, errors; /* `input` holds what does not fit into the pipe. */
+static struct buffer input, output, errors; /* `input` holds what has not entered the pipe. */
+static bool input_uses_pipe;
 static FILE *steps;
 static bool *reset_flag;
 static int64_t step_time;
@@ -158,11 +162,32 @@ size_t steps_unread_input(void)
     return unread;
 }
 
+static bool fill_pipe(void)
+{
+    return input_uses_pipe && drain(&input, input.size, FEED_FD) > 0;
+}
+
+void steps_use_pipe(void)
+{
+    input_uses_pipe = true;
+    (void)fill_pipe();
+}
+
+size_t steps_copy_input(void *into, size_t size)
+{
+    if (input_uses_pipe || size < input.size || input.size == 0)
+        return 0;
+    size = input.size;
+    memcpy(into, input.base, size);
+    input.size = 0;
+    return size;
+}
+
 bool steps_input_was_read(size_t size)
 {
     unread -= size < unread ? size : unread;
     warn_at = unread ? world.now + UNREAD_WARNING : NEVER;
-    return drain(&input, input.size, FEED_FD) > 0;
+    return fill_pipe();
 }
 
 /* Parses a number and moves past it, if the text at `*at` starts with `prefix`. */
@@ -211,7 +236,7 @@ static bool read_step(void)
     warn_at = unread ? warn_at : world.now + UNREAD_WARNING;
     unread += (size_t)(line + size - at);
     append(&input, at, (size_t)(line + size - at));
-    (void)drain(&input, input.size, FEED_FD);
+    (void)fill_pipe();
     return true;
 }
 

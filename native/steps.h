@@ -16,6 +16,10 @@ void steps_greet(int feed);
 bool steps_wait(int64_t deadline);
 
 size_t steps_unread_input(void);
+/* Must be called before the kernel is asked anything about the program's stdin. */
+void steps_use_pipe(void);
+/* Hands over all unread input and returns its size, or 0 if it must come through the pipe. */
+size_t steps_copy_input(void *into, size_t size);
 /* Records that the program has read some input. Returns whether more has entered its pipe. */
 bool steps_input_was_read(size_t size);
 
