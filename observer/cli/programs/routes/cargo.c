@@ -5,10 +5,8 @@
 #include "base/comma_list.h"
 #include "cluster/program.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 /* Cargo passes the executable and its arguments to a runner. This one only prints them, so Cargo
@@ -62,8 +60,8 @@ static char **build(const char *const *argv, char *why, size_t why_size)
     char **command =
         argv_concat((const char *const *)options, argv + n_head, argv_count(argv + n_head));
     (void)fputs("Building the Rust program...\n", stderr);
-    int fd = memfd_create("command", MFD_CLOEXEC);
-    int code = fd < 0 ? -errno : route_run_builder(command, fd);
+    int fd = -1;
+    int code = route_run_builder(command, &fd);
     char **built = code == 0 ? read_words(fd) : NULL;
     if (code < 0)
         (void)snprintf(why, why_size, "cannot start Cargo: %s", strerror(-code));

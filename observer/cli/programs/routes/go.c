@@ -2,13 +2,12 @@
  * speaks the step protocol itself. */
 #include "cli/programs/routes/route.h"
 
+#include "base/comma_list.h"
 #include "cluster/program.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 /* The exit codes of starters/launchers/build_go.sh. */
@@ -16,13 +15,9 @@ enum go_build { GO_BUILT, GO_BROKEN, GO_TOO_OLD = 10, GO_NOT_PORTABLE };
 
 static bool go_flag_has_value(const char *flag)
 {
-    static const char *const names[] = {"C",       "p",       "asmflags", "buildmode", "compiler",
-                                        "gcflags", "ldflags", "mod",      "modfile",   "overlay",
-                                        "pgo",     "pkgdir",  "tags",     "toolexec"};
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (strcmp(flag + strspn(flag, "-"), names[i]) == 0)
-            return true;
-    return false;
+    return comma_list_matches("C,p,asmflags,buildmode,compiler,gcflags,ldflags,mod,modfile,overlay,"
+                              "pgo,pkgdir,tags,toolexec",
+                              flag + strspn(flag, "-"));
 }
 
 /* Counts the arguments of `go run` that belong to the build: the flags, and then a package or a
@@ -50,8 +45,7 @@ static const char *describe_go_error(int code)
     return "Go could not build the program. Fix the errors above";
 }
 
-/* Compiles into an in-memory file, so that nothing is left behind after a crash. Returns the file
- * descriptor, or -1. */
+/* Returns the descriptor of the compiled program, or -1. */
 static int build_go(const char *const *argv, bool simulated, char *why, size_t why_size)
 {
     char script[PATH_MAX];
@@ -63,8 +57,8 @@ static int build_go(const char *const *argv, bool simulated, char *why, size_t w
     char **command = argv_concat(head, argv + 2, count_go_build_arguments(argv + 2));
     if (isatty(STDERR_FILENO))
         (void)fputs("Building the Go program...\n", stderr);
-    int fd = memfd_create("node", MFD_CLOEXEC);
-    int code = fd < 0 ? -errno : route_run_builder(command, fd);
+    int fd = -1;
+    int code = route_run_builder(command, &fd);
     program_argv_free(command);
     program_argv_free(go);
     if (code == GO_BUILT)
@@ -74,8 +68,6 @@ static int build_go(const char *const *argv, bool simulated, char *why, size_t w
                        strerror(-code));
     else
         (void)snprintf(why, why_size, "%s", describe_go_error(code));
-    if (fd >= 0)
-        close(fd);
     return -1;
 }
 

@@ -4,25 +4,22 @@
 #include "cluster/installed.h"
 #include "cluster/program.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 /* The builder's output ends with a custom section of the module, whose last two bytes are the
  * members of struct mit_raft_progress. */
 enum { PROGRESS_BYTES = 2, PARTS_MAX = 4 };
 
-/* The module lives in an in-memory file, so that nothing is left behind after a crash. */
-static int module = -1;
+static int module = -1; /* The descriptor of the compiled module. */
 
 static const char *find_obstacle(void)
 {
     return route_go.find_obstacle() ? "Install Go 1.21 or later, and Node.js 18 or later." : NULL;
 }
 
-static int run_builder(const char *folder, int output)
+static int run_builder(const char *folder)
 {
     char starters[PATH_MAX], script[PATH_MAX + 30];
     installed_folder("starters", starters, sizeof starters);
@@ -30,7 +27,7 @@ static int run_builder(const char *folder, int output)
     char **command = argv_concat((const char *[]){"bash", script, folder, NULL}, NULL, 0);
     if (isatty(STDERR_FILENO))
         (void)fputs("Building your Raft...\n", stderr);
-    int code = route_run_builder(command, output);
+    int code = route_run_builder(command, &module);
     program_argv_free(command);
     return code;
 }
@@ -42,19 +39,12 @@ static bool build_module(const char *folder, char *why, size_t why_size)
         (void)snprintf(why, why_size, "this machine cannot simulate the lab's Raft. %s", obstacle);
         return false;
     }
-    int fd = memfd_create("raft", MFD_CLOEXEC);
-    int code = fd < 0 ? -errno : run_builder(folder, fd);
-    if (code == 0) {
-        module = fd;
-        return true;
-    }
+    int code = run_builder(folder);
     if (code < 0)
         (void)snprintf(why, why_size, "cannot start bash to build your Raft: %s", strerror(-code));
-    else
+    else if (code > 0)
         (void)snprintf(why, why_size, "your Raft could not be built. Fix the errors above");
-    if (fd >= 0)
-        close(fd);
-    return false;
+    return code == 0;
 }
 
 bool mit_raft_build(const char *folder, struct mit_raft_progress *progress, char *why,

@@ -10,6 +10,7 @@
 #include <spawn.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -52,7 +53,7 @@ bool route_has_tool(const char *name)
     return found;
 }
 
-int route_run_builder(char **argv, int output)
+static int run_with_output(char **argv, int output)
 {
     posix_spawn_file_actions_t actions;
     pid_t pid;
@@ -65,4 +66,17 @@ int route_run_builder(char **argv, int output)
     while (!error && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
     }
     return error ? -error : WIFEXITED(status) ? WEXITSTATUS(status) : 1;
+}
+
+int route_run_builder(char **argv, int *output)
+{
+    int fd = memfd_create("node", MFD_CLOEXEC);
+    if (fd < 0)
+        return -errno;
+    int code = run_with_output(argv, fd);
+    if (code == 0)
+        *output = fd;
+    else
+        close(fd);
+    return code;
 }

@@ -34,8 +34,9 @@ bool word_ends_with(const char *text, const char *suffix);
 /* Finds a file of starters/launchers. */
 void route_launcher_path(const char *name, char path[PATH_MAX]);
 bool route_has_tool(const char *name);
-/* Runs a command without input, and with its stdout redirected to `output`. Returns the exit code,
- * which is 1 after a signal, or a negative errno value if the command could not be started. */
-int route_run_builder(char **argv, int output);
+/* Runs a command without input. Returns the exit code, which is 1 after a signal, or a negative
+ * errno value if the command could not be started. On success, `*output` is an in-memory file with
+ * the command's stdout, so nothing is left behind after a crash. */
+int route_run_builder(char **argv, int *output);
 
 #endif
