@@ -152,10 +152,10 @@ def seeds_per_minute(count: int, *program: str) -> float:
 
 def native_seeds(broadcast: str, folder: str) -> None:
     for name, aim, count, program in list(native_programs(folder)):
-        progress(f"{count} simulated seeds in {name}, and 250 in C")
-        rate = seeds_per_minute(count, *program)
-        ratio = rate / seeds_per_minute(250, broadcast)
-        figure(f"simulated seeds, {name}", rate, "per minute")
+        progress(f"{count} simulated seeds in {name}, in turns with 250 in C")
+        rounds = [(seeds_per_minute(count, *program), seeds_per_minute(250, broadcast)) for _ in range(3 if aim and not QUICK else 1)]
+        ratio = statistics.median(native / c for native, c in rounds)
+        figure(f"simulated seeds, {name}", statistics.median(native for native, _ in rounds), "per minute")
         figure(f"simulated seeds, {name}, relative to C", ratio, "times", f">= {aim}" if aim else "", ratio >= aim)
 
 

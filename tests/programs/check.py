@@ -2,7 +2,6 @@
 
 PART is "quick", "full" or "go". Prints "ok WHAT" or "not ok WHAT" for each case."""
 
-import os
 import re
 import shutil
 import subprocess
