@@ -2,11 +2,17 @@
 #ifndef ORRERY_COURSE_TRY_TRIGGERS_H
 #define ORRERY_COURSE_TRY_TRIGGERS_H
 
+#include "course/replay.h"
 #include "incident.pb-c.h"
 #include "timeline/timeline.h"
 
 /* Appends the input that the program was handling in each step. It reads the recording's saved
- * steps, so it appends nothing for a run that has none. */
-void try_triggers_put(struct timeline *t, const Orrery__Incident *account, struct buf *into);
+ * steps, so it appends nothing for a run that has none. With `is_mit_raft`, it describes a message
+ * as the solution's own Go struct, and the disk as its persister. */
+void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool is_mit_raft,
+                      struct buf *into);
+/* Appends the input that led to the replay's event, unless that is a client's request. For
+ * MIT's lab, it appends only an RPC or a reply. */
+void try_triggers_put_one(const struct replay *r, bool is_mit_raft, struct buf *into);
 
 #endif

@@ -6,8 +6,10 @@
 #include "cli/programs/debuggers.h"
 #include "cli/programs/latest_test.h"
 #include "cli/programs/node_command.h"
+#include "cli/programs/routes/mit_raft.h"
 #include "cli/programs/try_leads.h"
 #include "course/try_notice.h"
+#include "course/try_triggers.h"
 
 #include "cluster/program.h"
 #include "cluster/units.h"
@@ -41,6 +43,7 @@ struct debug {
     struct replay replay;
     struct replay_pass pass;
     char **argv;
+    bool is_mit_raft;
     struct buf earlier_prints, target_prints;
 };
 
@@ -168,6 +171,18 @@ static int replay_and_trace(struct debug *d, bool with_next_steps)
     return start_debugger(d, debugger, r->last_related + 1);
 }
 
+/* In MIT's lab, an event may appear only in the step that ends a Save, which the solution never
+ * sees. */
+static void print_mit_raft_step(const struct replay *r)
+{
+    struct buf trigger = {0};
+    try_triggers_put_one(r, true, &trigger);
+    if (trigger.len == 0)
+        printf("At %.3f s, %s runs without having received a new RPC or reply.\n",
+               step_seconds(r, r->target), timeline_lane(r->timeline, r->node));
+    print_and_free(&trigger);
+}
+
 static int replay_and_debug(struct debug *d)
 {
     const struct replay *r = &d->replay;
@@ -189,7 +204,9 @@ static int replay_and_debug(struct debug *d)
     enum debugger debugger =
         no_debugger ? DEBUGGER_NONE : debugger_choose(d->pass.launcher, d->argv, &advice);
     putchar('\n');
-    if (reached > r->target)
+    if (reached > r->target && d->is_mit_raft)
+        print_mit_raft_step(r);
+    else if (reached > r->target)
         debug_print_step(r, r->target);
     if (debugger == DEBUGGER_NONE)
         print_and_free(&d->target_prints);
@@ -208,7 +225,7 @@ static int replay_and_debug(struct debug *d)
 static int debug_event(struct timeline *t, struct choice choice, const char *const *program,
                        struct words *printed, size_t *skipped)
 {
-    struct debug d = {.printed = printed};
+    struct debug d = {.printed = printed, .is_mit_raft = route_mit_raft.accepts(program, true)};
     char why[600];
     if (replay_open(&d.replay, t, choice.event, why, sizeof why))
         d.argv = node_command_prepare(program, true, why, sizeof why);

@@ -10,6 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
+/* The failures of a Raft depend on exact timing, so more steps seldom make a test smaller. */
+enum { SHRINK_STEPS = 15000 };
+
 static const char whole_lab[] = "mit-raft";
 
 /* `evidence` says how the builder recognizes that a part is not written yet. */
@@ -51,9 +54,11 @@ static bool load_part(struct assignments *list, const struct part *part)
     if (!a)
         return false;
     a->path[0] = 0;
-    /* The last server is named n0, so each name has the number that the solution knows as `me`. */
-    for (size_t i = 0; i < a->file->n_scenarios; i++)
+    for (size_t i = 0; i < a->file->n_scenarios; i++) {
+        /* The last server is named n0, so each name has the number that the solution calls `me`. */
         a->tests[i].from_zero = true;
+        a->tests[i].shrink_steps = SHRINK_STEPS;
+    }
     list->all = must_grow(list->all, list->n, list->n + 1, sizeof *list->all);
     list->all[list->n++] = a;
     return true;

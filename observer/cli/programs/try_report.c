@@ -143,7 +143,8 @@ static void print_account(const Orrery__Incident *account)
 void try_report_print(const struct check *c)
 {
     const struct report *r = check_report(c);
-    if (r && r->total.count)
+    /* In MIT's lab, the adapter answers the clients, so their statistics would describe it. */
+    if (r && r->total.count && strcmp(r->workload, "mit-raft") != 0)
         print_statistics(r);
     print_verdicts(c, r);
     if (r && r->n_properties && r->properties[0].n_accounts)

@@ -17,6 +17,7 @@ import (
 // Lab describes a solution and its edition of the lab. The builder fills it in.
 type Lab struct {
 	Make      any    // The lab's Make function, whose types differ between editions.
+	Extra     []any  // The arguments for any parameters that the solution has added to Make.
 	Persister any    // A new persister.
 	Module    string // The prefix of the solution's files in a stack trace.
 	// The tester of this edition calls CondInstallSnapshot.
@@ -169,8 +170,16 @@ func startServer(records []record, greeting message) {
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
 	go readApplyChannel(applyCh)
 	answer(greeting, object{})
+	arguments := []reflect.Value{peers, reflect.ValueOf(me), reflect.ValueOf(lab.Persister), applyCh}
+	for _, extra := range lab.Extra {
+		argument := reflect.Zero(makeRaft.Type().In(len(arguments)))
+		if extra != nil {
+			argument = reflect.ValueOf(extra).Convert(argument.Type())
+		}
+		arguments = append(arguments, argument)
+	}
 	mustReturn("Make", func() {
-		made := makeRaft.Call([]reflect.Value{peers, reflect.ValueOf(me), reflect.ValueOf(lab.Persister), applyCh})
+		made := makeRaft.Call(arguments)
 		var ok bool
 		if raft, ok = made[0].Interface().(raftServer); !ok {
 			refuse("The result of Make lacks the lab's GetState or Start method.")

@@ -108,6 +108,7 @@ var handlers = map[string]reflect.Value{}
 
 // handle runs the solution's RPC handler and returns a pointer to its reply.
 func handle(from int, name string, data []byte) any {
+	defer exitOnPanic()
 	<-started
 	if _, known := handlers[name]; !known {
 		handlers[name] = reflect.ValueOf(raft).MethodByName(name)

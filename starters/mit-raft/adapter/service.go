@@ -57,7 +57,7 @@ func installSnapshot(term, index int, data []byte) {
 		violate(object{"summary": fmt.Sprintf("sent the snapshot of index %d with SnapshotIndex %d", lastApplied(), index),
 			"details": "A snapshot and its index must always be stored and sent together."})
 	default:
-		report(object{"type": "installed", "index": index})
+		report(object{"type": "installed", "index": index, "lab_interface": "applyCh"})
 	}
 }
 
@@ -88,7 +88,7 @@ func applyCommand(index int, command any) {
 			"details": "Entries and snapshots must arrive on applyCh in the order of the log, without gaps."})
 		return
 	}
-	report(object{"type": "applied", "index": index, "command": describeCommand(command)})
+	report(object{"type": "applied", "index": index, "command": describeCommand(command), "lab_interface": "applyCh"})
 	number, _ := command.(int)
 	if promised, known := promisedIndex[number]; known && promised != index {
 		violate(object{"summary": fmt.Sprintf("applied a command at index %d, but Start had returned %d", index, promised),
@@ -108,7 +108,7 @@ func applyCommand(index int, command any) {
 func readApplyChannel(applyCh reflect.Value) {
 	for _, name := range []string{"CommandValid", "Command", "CommandIndex"} {
 		if _, found := applyCh.Type().Elem().FieldByName(name); !found {
-			refuse("ApplyMsg has no field %s. Orrery supports the editions of the lab since 2018.", name)
+			refuse("ApplyMsg has no field %s, which the lab's tester reads.", name)
 		}
 	}
 	for {

@@ -4,9 +4,6 @@ package adapter
 
 import (
 	"fmt"
-	"path"
-	"runtime"
-	"sort"
 	"strings"
 	"time"
 )
@@ -54,9 +51,9 @@ func getState() (term int, leads bool) {
 	mustReturn("GetState", func() { term, leads = raft.GetState() })
 	compareWithState(before, term, leads)
 	if leads && term != ledTerm {
-		report(object{"type": "elected", "term": term})
+		report(object{"type": "elected", "term": term, "lab_interface": "GetState"})
 	} else if !leads && (ledTerm >= 0 || term != shownTerm) {
-		report(object{"type": "role", "role": "non-leader", "term": term})
+		report(object{"type": "role", "role": "non-leader", "term": term, "lab_interface": "GetState"})
 	}
 	shownTerm, ledTerm = term, -1
 	if leads {
@@ -132,6 +129,7 @@ func serveClient(m message) {
 
 // mustReturn reports a deadlock if a call of the solution takes longer than a whole agreement may.
 func mustReturn(method string, call func()) {
+	defer exitOnPanic()
 	var timer *time.Timer
 	began := time.Now()
 	timer = time.AfterFunc(deadlockTime, func() {
@@ -145,29 +143,4 @@ func mustReturn(method string, call func()) {
 	})
 	call()
 	timer.Stop()
-}
-
-// waitingGoroutines describes the innermost line of the solution in each goroutine's stack.
-func waitingGoroutines() []string {
-	buffer := make([]byte, 4<<20)
-	seen := map[string]bool{}
-	var places []string
-	for _, stack := range strings.Split(string(buffer[:runtime.Stack(buffer, true)]), "\n\n") {
-		// The heading is "goroutine 7 [chan send]:". Each frame has a line for its function and one for its file.
-		lines := strings.Split(stack, "\n")
-		_, reason, _ := strings.Cut(strings.TrimSuffix(lines[0], "]:"), "[")
-		for i := 2; i < len(lines) && !strings.HasPrefix(lines[i-1], "created by"); i += 2 {
-			file, _, _ := strings.Cut(strings.TrimSpace(lines[i]), " +0x")
-			if !strings.HasPrefix(file, lab.Module) || strings.Contains(file, "/orrery_") {
-				continue
-			}
-			if place := fmt.Sprintf("  %s (%s)", path.Base(file), reason); !seen[place] {
-				seen[place] = true
-				places = append(places, place)
-			}
-			break
-		}
-	}
-	sort.Strings(places)
-	return places
 }

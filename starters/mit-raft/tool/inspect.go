@@ -8,6 +8,7 @@ import (
 	gobuild "go/build"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
 	"path"
 	"path/filepath"
@@ -18,6 +19,8 @@ import (
 
 // The adapter's packages exist only in the overlay.
 const adapterFolder, mainFolder = "orrery_adapter", "orrery_main"
+
+const makeParameters = 4
 
 var (
 	moduleLine = regexp.MustCompile(`(?m)^\s*module\s+"?([^\s"]+)`)
@@ -35,6 +38,7 @@ type solution struct {
 	folders                     map[string]bool
 
 	makeName                           string
+	extraArguments                     []string
 	conditionalInstall, rejectsRepeats bool
 }
 
@@ -164,20 +168,56 @@ func (s *solution) contains(fromLab bool, matches func(ast.Node) bool) (found bo
 	return found
 }
 
-// findMake accepts a renamed Make, which still takes the peers, a number, a persister and a channel.
+// parameterTypes leaves out a variadic parameter, which needs no argument.
+func parameterTypes(function *ast.FuncDecl) (all []ast.Expr) {
+	for _, field := range function.Type.Params.List {
+		_, isVariadic := field.Type.(*ast.Ellipsis)
+		for i := 0; !isVariadic && (i == 0 || i < len(field.Names)); i++ {
+			all = append(all, field.Type)
+		}
+	}
+	return all
+}
+
+// findMake accepts a renamed Make, which still begins with the peers, a number, a persister and a channel.
 func (s *solution) findMake() {
 	for _, f := range s.files {
 		for _, function := range f.functions() {
-			parameters := function.Type.Params
+			parameters := parameterTypes(function)
 			if filepath.Dir(f.path) != s.raftFolder || function.Recv != nil || !function.Name.IsExported() ||
-				parameters.NumFields() != 4 || s.makeName == "Make" {
+				len(parameters) < makeParameters || s.makeName == "Make" {
 				continue
 			}
-			if _, ok := parameters.List[len(parameters.List)-1].Type.(*ast.ChanType); ok {
+			if _, ok := parameters[makeParameters-1].(*ast.ChanType); ok {
 				s.makeName = function.Name.Name
+				s.extraArguments = s.findExtraArguments(len(parameters))
 			}
 		}
 	}
+}
+
+// findExtraArguments copies the constants that the solution's tester passes for parameters beyond the
+// lab's own. Any other argument becomes nil, which stands for the parameter's zero value.
+func (s *solution) findExtraArguments(parameters int) []string {
+	var call *ast.CallExpr
+	s.contains(true, func(node ast.Node) bool {
+		if calledName(node) == s.makeName && len(node.(*ast.CallExpr).Args) >= parameters {
+			call = node.(*ast.CallExpr)
+		}
+		return call != nil
+	})
+	var arguments []string
+	for i := makeParameters; i < parameters; i++ {
+		argument := "nil"
+		if call != nil {
+			text := types.ExprString(call.Args[i])
+			if result, err := types.Eval(positions, nil, token.NoPos, text); err == nil && result.Value != nil {
+				argument = text
+			}
+		}
+		arguments = append(arguments, argument)
+	}
+	return arguments
 }
 
 func readSolution(folder string) *solution {
@@ -189,6 +229,9 @@ func readSolution(folder string) *solution {
 	}
 	if s.persisterFolder == "" {
 		check(fmt.Errorf("%s neither has nor imports the lab's MakePersister, so keep it in the lab's src folder", folder))
+	}
+	if !s.mentions("CommandValid") {
+		check(fmt.Errorf("the ApplyMsg of %s has no field CommandValid, which the lab has had since 2018", folder))
 	}
 	hasTester := false
 	for _, f := range s.files {
@@ -213,16 +256,18 @@ func (s *solution) hasMethod(name string, matches func(body *ast.BlockStmt) bool
 func isEmpty(body *ast.BlockStmt) bool { return len(body.List) == 0 }
 
 func (s *solution) partsInEdition() byte {
-	hasField := s.contains(false, isSnapshotValid) || s.contains(true, isSnapshotValid)
-	if hasField && s.hasMethod("Snapshot", func(*ast.BlockStmt) bool { return true }) {
+	if s.mentions("SnapshotValid") && s.hasMethod("Snapshot", func(*ast.BlockStmt) bool { return true }) {
 		return 4
 	}
 	return 3
 }
 
-func isSnapshotValid(node ast.Node) bool {
-	name, ok := node.(*ast.Ident)
-	return ok && name.Name == "SnapshotValid"
+func (s *solution) mentions(name string) bool {
+	matches := func(node ast.Node) bool {
+		identifier, ok := node.(*ast.Ident)
+		return ok && identifier.Name == name
+	}
+	return s.contains(false, matches) || s.contains(true, matches)
 }
 
 func fillsApplyMsg(node ast.Node) bool {

@@ -15,7 +15,9 @@ import (
 	"strings"
 )
 
-const mainTemplate = `package main
+const mainTemplate = `//go:build go1.21
+
+package main
 
 import (
 	adapter %q
@@ -24,10 +26,13 @@ import (
 )
 
 func main() {
-	adapter.Run(adapter.Lab{Make: raft.%s, Persister: persister.MakePersister(), Module: %q,
+	adapter.Run(adapter.Lab{Make: raft.%s, Extra: []any{%s}, Persister: persister.MakePersister(), Module: %q,
 		ConditionalInstall: %t, RejectsRepeats: %t})
 }
 `
+
+const onlyNativeAdvice = `Your Raft builds for this machine, but not for WebAssembly (GOOS=wasip1), which Orrery needs.
+Remove the package or the call that these errors name, or move it to a file with "//go:build !wasip1".`
 
 // A build is one attempt to compile a solution.
 type build struct {
@@ -71,8 +76,8 @@ func (b *build) addAdapter(folder string) {
 		}
 	}
 	b.replace(filepath.Join(b.root, mainFolder, "main.go"), fmt.Sprintf(mainTemplate, b.adapterPath(),
-		b.importPath(b.raftFolder), b.importPath(b.persisterFolder), b.makeName, b.module+"/",
-		b.conditionalInstall, b.rejectsRepeats))
+		b.importPath(b.raftFolder), b.importPath(b.persisterFolder), b.makeName, strings.Join(b.extraArguments, ", "),
+		b.module+"/", b.conditionalInstall, b.rejectsRepeats))
 }
 
 // moduleFlags lets Go complete go.mod and go.sum in copies of them.
@@ -94,8 +99,13 @@ func (b *build) moduleFlags() []string {
 	return []string{"-mod=mod", "-modfile", filepath.Join(b.work, "go.mod")}
 }
 
-// compile returns the module, or an error with the compiler's own words.
-func compile(s *solution, adapter, work, tags string, instrumented bool) ([]byte, error) {
+var (
+	forWASI        = []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
+	forThisMachine = []string{"GOOS=", "GOARCH="}
+)
+
+// compile returns the program, or an error with the compiler's own words.
+func compile(s *solution, adapter, work string, target []string, tags string, instrumented bool) ([]byte, error) {
 	b := &build{s, work, map[string]string{}}
 	b.addAdapter(adapter)
 	for _, f := range s.files {
@@ -111,8 +121,7 @@ func compile(s *solution, adapter, work, tags string, instrumented bool) ([]byte
 	check(os.WriteFile(overlay, text, 0o600))
 	command := exec.Command("go", append(arguments, "./"+mainFolder)...)
 	command.Dir = s.root
-	command.Env = append(command.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GO111MODULE=on",
-		"GOWORK=off", "GOFLAGS=")
+	command.Env = append(append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS="), target...)
 	if output, err := command.CombinedOutput(); err != nil {
 		return nil, errors.New(b.restorePaths(strings.TrimSpace(string(output))))
 	}
@@ -142,12 +151,17 @@ func main() {
 	}
 	adapter, work := os.Args[1], os.Args[3]
 	s := readSolution(os.Args[2])
-	module, err := compile(s, adapter, work, "", true)
+	module, err := compile(s, adapter, work, forWASI, "", true)
 	if err != nil { // With this tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
-		module, err = compile(s, adapter, work, "appengine", true)
+		module, err = compile(s, adapter, work, forWASI, "appengine", true)
 	}
 	if err != nil { // Only the errors of a build without the inserted calls are certainly the solution's.
-		module, err = compile(s, adapter, work, "", false)
+		module, err = compile(s, adapter, work, forWASI, "", false)
+		if err != nil {
+			if _, nativeErr := compile(s, adapter, work, forThisMachine, "", false); nativeErr == nil {
+				err = fmt.Errorf("%w\n%s", err, onlyNativeAdvice)
+			}
+		}
 		check(err)
 		fmt.Fprintln(os.Stderr, "Orrery could not instrument your Raft, so it will find fewer races and give no warnings.")
 	}

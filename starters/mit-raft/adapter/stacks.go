@@ -1,0 +1,67 @@
+package adapter
+
+// The adapter's own frames would only distract from the solution's, so stack traces leave them out.
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"runtime"
+	"sort"
+	"strings"
+)
+
+type frame struct{ function, place string }
+
+type goroutine struct {
+	waitsFor string
+	frames   []frame // The frames in the solution's files, innermost first.
+}
+
+// readStacks returns the current goroutine, or all of them.
+func readStacks(all bool) (goroutines []goroutine) {
+	buffer := make([]byte, 4<<20)
+	for _, stack := range strings.Split(string(buffer[:runtime.Stack(buffer, all)]), "\n\n") {
+		// The heading is "goroutine 7 [chan send]:". Each frame has a line for its function and one for its file.
+		lines := strings.Split(stack, "\n")
+		var g goroutine
+		_, g.waitsFor, _ = strings.Cut(strings.TrimSuffix(lines[0], "]:"), "[")
+		for i := 2; i < len(lines) && !strings.HasPrefix(lines[i-1], "created by"); i += 2 {
+			if place := strings.TrimSpace(lines[i]); strings.HasPrefix(place, lab.Module) && !strings.Contains(place, "/orrery_") {
+				g.frames = append(g.frames, frame{lines[i-1], place})
+			}
+		}
+		goroutines = append(goroutines, g)
+	}
+	return goroutines
+}
+
+// waitingGoroutines describes the innermost line of the solution in each goroutine's stack.
+func waitingGoroutines() (places []string) {
+	seen := map[string]bool{}
+	for _, g := range readStacks(true) {
+		if len(g.frames) == 0 {
+			continue
+		}
+		file, _, _ := strings.Cut(g.frames[0].place, " +0x")
+		if place := fmt.Sprintf("  %s (%s)", path.Base(file), g.waitsFor); !seen[place] {
+			seen[place] = true
+			places = append(places, place)
+		}
+	}
+	sort.Strings(places)
+	return places
+}
+
+// exitOnPanic must be deferred around a call of the solution. It ends the process as Go does.
+func exitOnPanic() {
+	cause := recover()
+	if cause == nil {
+		return
+	}
+	fmt.Fprintf(os.Stderr, "panic: %v\n\n", cause)
+	for _, f := range readStacks(false)[0].frames {
+		fmt.Fprintf(os.Stderr, "%s\n\t%s\n", f.function, f.place)
+	}
+	os.Exit(2)
+}
