@@ -4,5 +4,6 @@ set -eu
 here=$(dirname "$(realpath "$0")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-(cd "$here" && GOWORK=off GOFLAGS='' GOOS='' GOARCH='' go build -buildvcs=false -o "$work/builder" ./tool)
+# `go run` caches the executable, which `go build` would link again. The copy keeps the builder's own exit code.
+(cd "$here" && GOWORK=off GOFLAGS='' GOOS='' GOARCH='' go run -buildvcs=false -exec cp ./tool "$work/builder")
 "$work/builder" "$here/adapter" "$(realpath -- "$1")" "$work"

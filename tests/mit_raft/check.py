@@ -32,6 +32,7 @@ WARNINGS = [
     (2020, "bug-truncates", "log", "reordering", r"{truncation} shortened the log from length \d+ to \d+ without a conflict"),
     (2020, "bug-commits-old-term", "log", "reordering", r"raised commitIndex to \d+ without an entry from term"),
 ]
+ADAPTER_WORDS = r"orrery_adapter|\bgob\b|\bdisk\b|in_reply_to|timer|Operations"
 
 
 def lay_out(edition):
@@ -71,7 +72,18 @@ def passes(edition, variants, test):
 
 
 def finds(codes, flags, edition, bug, part, scenario, pattern):
-    expect(pattern, orrery(f"try mit-raft-{part} --scenario {scenario} {flags} --no-shrink -- {lay_out(edition)}", *codes, variants=bug))
+    # Each further job would start its own servers, which costs more than the few seeds before a failure.
+    output = orrery(f"try mit-raft-{part} --scenario {scenario} {flags} --jobs 1 --no-shrink -- {lay_out(edition)}", *codes, variants=bug)
+    expect(pattern, output)
+    assert not re.search(ADAPTER_WORDS, output), output
+
+
+def a_shrunk_report_uses_the_terms_of_the_lab():
+    output = orrery(f"try mit-raft-election --scenario contested --seeds 30 --record shrunk.orr -- {lay_out(2025)}", 1, variants="bug-votes-twice")
+    expect(r"the test has [35] nodes.*was the leader of term \d+, according to GetState", output)
+    output += orrery(re.search(r"debug shrunk.orr e\d+ -- .*", output)[0], 0, variants="bug-votes-twice")
+    expect(r"RequestVoteReply\{Term: \d+, Granted: true\}.*match the recording", output)
+    assert not re.search(ADAPTER_WORDS, output), output
 
 
 def strict_mode_fails_and_the_failure_can_be_replayed():
@@ -85,8 +97,10 @@ def strict_mode_fails_and_the_failure_can_be_replayed():
     expect("{cleared vote} cleared the vote", orrery(re.search(r"try mit-raft-election .*--seed .*", output)[0], 1, variants=bug))
 
 
-def a_wrong_guess_gives_no_warning():
+def a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments():
     raft = lay_out(2025)
+    edit(raft / "edition.go", r"ApplyMsg\) raftapi.Raft \{", "ApplyMsg, limit int64, name *string) raftapi.Raft { if limit != 8 { panic(limit) }")
+    (raft / "config.go").write_text("package raft\ntype config struct{ applyErr *string }\nfunc (c config) start() { Make(nil, 0, nil, nil, 1<<3, c.applyErr) }\n")
     edit(raft / "raft.go", r"\*durable\n", "*durable\n\tterm int\n")
     edit(raft / "raft.go", r"durable: &durable\{\},", "durable: &durable{}, term: 99,")
     orrery(f"try mit-raft-election --scenario failover --for 2s --faults none --strict -- {raft}", 0, variants="bug-clears-vote")
@@ -121,6 +135,15 @@ def bad_input_is_refused():
     expect(r"raft/{vote}:\d+: undefined: missing", orrery(f"try mit-raft -- {raft}", 2))
 
 
+def the_cause_is_named_if_orrery_cannot_run_a_raft():
+    raft = lay_out(2020)
+    (raft / "system.go").write_text('package raft\nimport "syscall"\nvar _ = syscall.Flock\n')
+    expect("system.go:3:.*undefined: syscall.Flock.*builds for this machine, but not for WebAssembly", orrery(f"try mit-raft -- {raft}", 2))
+    for name in ("edition.go", "raft.go"):
+        edit(raft / name, "CommandValid", "Valid")
+    expect("has no field CommandValid", orrery(f"try mit-raft -- {raft}", 2))
+
+
 def cases():
     for variants, test in zip(CORRECT, ("snapshots --scenario restarts", "persistence", "election --scenario contested", "log --scenario races")):
         yield f"a correct Raft passes ({variants or 'plain'})", passes, (2025, variants, f"mit-raft-{test} --sim --seed 1 --headless")
@@ -128,8 +151,9 @@ def cases():
         yield f"{case[1]} fails", finds, ([1], "--seeds 30", *case)
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
-    for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning,
-                 logging_does_not_change_the_run, unwritten_parts_are_named, bad_input_is_refused):
+    for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
+                 a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run, unwritten_parts_are_named,
+                 bad_input_is_refused, the_cause_is_named_if_orrery_cannot_run_a_raft):
         yield test.__name__.replace("_", " "), test, ()
     for edition in (2020, 2025):
         for variants in CORRECT:
