@@ -402,17 +402,12 @@ static int report_no_failure(const struct campaign *c)
     return try_exit_code(verdict);
 }
 
-static int run_campaign(struct campaign *c, struct try_case *result)
+static void count_first_seed(struct campaign *c, const struct try_case *result)
 {
     struct try_tally *t = &c->tally;
-    int code = check_seed_is_deterministic(c, c->options.seed, result);
-    if (code != EXIT_DONE)
-        return code;
     if (result->verdict == VERDICT_REFUTED) {
         t->failed = c->options.seed;
         t->disturbed = result->worst != STEP_DONE;
-        if (!c->workers->queue) /* No earlier test has used these processes. */
-            return report_failure(c, result);
     } else {
         t->passed = result->verdict == VERDICT_PROVEN;
         t->inconclusive = !t->passed;
@@ -420,7 +415,21 @@ static int run_campaign(struct campaign *c, struct try_case *result)
         t->warned = *t->warning.text ? c->options.seed : 0;
         t->first_inconclusive = t->passed ? 0 : c->options.seed;
     }
-    try_case_free(result);
+}
+
+static int run_campaign(struct campaign *c, struct try_case *result)
+{
+    struct try_tally *t = &c->tally;
+    int code;
+    if (try_workers_skip_first_seed(&c->options)) {
+        code = check_seed_is_deterministic(c, c->options.seed, result);
+        if (code != EXIT_DONE)
+            return code;
+        count_first_seed(c, result);
+        if (t->failed && !c->workers->queue) /* No earlier test has used these processes. */
+            return report_failure(c, result);
+        try_case_free(result);
+    }
     if (!t->failed)
         try_workers_run(c->workers, &c->options, t);
     progress_clear();

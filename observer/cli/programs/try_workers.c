@@ -15,6 +15,7 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -36,11 +37,16 @@ struct finished {
     struct try_warning warning;
 };
 
+bool try_workers_skip_first_seed(const struct try_options *o)
+{
+    return strcmp(o->workload, "mit-raft") != 0;
+}
+
 /* Takes the next seed from the queue and runs it. Returns false if no seed is left. */
 static bool run_next_seed(const struct try_options *o, struct sim_programs *programs,
                           struct seed_queue *queue, struct finished *result)
 {
-    const uint64_t index = queue->stop ? o->seeds : ++queue->taken;
+    const uint64_t index = queue->stop ? o->seeds : queue->taken++;
     if (index >= o->seeds)
         return false;
     struct try_options one = *o;
@@ -97,7 +103,8 @@ bool try_workers_begin(struct try_workers *w, const struct try_options *o, char 
     const uint64_t processors = w->argv ? w->processors : uv_available_parallelism();
     uint64_t jobs = o->jobs ? o->jobs : processors;
     jobs = jobs < TRY_JOBS_MAX ? jobs : TRY_JOBS_MAX;
-    jobs = jobs < o->seeds - 1 ? jobs : o->seeds - 1;
+    if (try_workers_skip_first_seed(o))
+        jobs = jobs < o->seeds - 1 ? jobs : o->seeds - 1;
     if (w->argv && jobs <= w->jobs)
         return true;
     try_workers_end(w);
@@ -234,10 +241,12 @@ static void show_progress(const struct try_options *o, const struct try_tally *t
     if (o->assignment)
         (void)snprintf(scenario, sizeof scenario, "Scenario %zu of %zu: ", (size_t)o->scenario + 1,
                        o->assignment->file->n_scenarios);
-    /* Estimate the remaining time. Leave out the first seed, which ran before timing began. */
-    if (done > 1 && elapsed > 2 * NSEC_PER_S)
+    /* Estimate the remaining time. Leave out a seed that ran before timing began. */
+    const uint64_t skipped = try_workers_skip_first_seed(o);
+    if (done > skipped && elapsed > 2 * NSEC_PER_S)
         (void)snprintf(remaining, sizeof remaining, ", about %.0f s left",
-                       (double)elapsed / 1e9 * (double)(o->seeds - done) / (double)(done - 1));
+                       (double)elapsed / 1e9 * (double)(o->seeds - done) /
+                           (double)(done - skipped));
     progress("%s%" PRIu64 " of %" PRIu64 " seed%s%s", scenario, done, o->seeds,
              o->seeds == 1 ? "" : "s", remaining);
 }
@@ -246,7 +255,7 @@ void try_workers_run(struct try_workers *w, const struct try_options *o, struct 
 {
     const nsec began = now_awake();
     tally->crashed = !w->queue && !start_workers(w);
-    w->queue->taken = 0;
+    w->queue->taken = try_workers_skip_first_seed(o);
     w->queue->stop = false;
     for (size_t i = 0; i < w->n_others; i++) {
         w->others[i].busy = send(w->others[i].socket, o, sizeof *o, MSG_NOSIGNAL) == sizeof *o;

@@ -41,14 +41,18 @@ struct try_tally {
     bool disturbed;
 };
 
+/* Returns whether the first seed runs twice before the pool starts, to check that the program is
+ * deterministic. MIT's lab has many short scenarios, and its Raft can only be a WASI module, which
+ * has no other source of randomness than the seed. */
+bool try_workers_skip_first_seed(const struct try_options *o);
 /* Prepares the pool for a test, or returns false and sets `why`. It may pin this process to a
  * processor until try_workers_end(). */
 bool try_workers_begin(struct try_workers *w, const struct try_options *o, char *why,
                        size_t why_size);
-/* Runs every seed except the first, and adds the results to `tally`. After a failure, no new seeds
- * start, but all lower seeds finish. The lowest failing seed is therefore the same for any number
- * of workers. The workers are forked in the first call, so whatever a later `o` points to must
- * already exist then. */
+/* Runs every seed that is not skipped, and adds the results to `tally`. After a failure, no new
+ * seeds start, but all lower seeds finish. The lowest failing seed is therefore the same for any
+ * number of workers. The workers are forked in the first call, so whatever a later `o` points to
+ * must already exist then. */
 void try_workers_run(struct try_workers *w, const struct try_options *o, struct try_tally *tally);
 /* Ends the other workers and all programs, so that the next seed runs alone in new processes. */
 void try_workers_restart(struct try_workers *w);
