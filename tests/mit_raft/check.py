@@ -139,6 +139,9 @@ def the_cause_is_named_if_orrery_cannot_run_a_raft():
     raft = lay_out(2020)
     (raft / "system.go").write_text('package raft\nimport "syscall"\nvar _ = syscall.Flock\n')
     expect("system.go:3:.*undefined: syscall.Flock.*builds for this machine, but not for WebAssembly", orrery(f"try mit-raft -- {raft}", 2))
+    # A listener must work, because many solutions start a profiler.
+    (raft / "system.go").write_text('package raft\nimport "net"\nfunc init() {\nif _, err := net.Listen("tcp", "localhost:0"); err == nil { panic("listening") } }')
+    expect(r"init function at system.go:3 panicked \(listening\). See the limits", orrery(f"try mit-raft -- {raft}", 2))
     for name in ("edition.go", "raft.go"):
         edit(raft / name, "CommandValid", "Valid")
     expect("has no field CommandValid", orrery(f"try mit-raft -- {raft}", 2))

@@ -10,6 +10,7 @@
 enum { LINES_MAX = 50000, OUTPUT_MAX = 32 << 20 };
 
 static const char use_real_processes[] = "Run it with --real and without --seeds or --sim";
+static const char read_mit_raft_guide[] = "See the limits in docs/mit-raft.md";
 static const char use_replay[] =
     "Test it without the debugger, and then run 'orrery debug' on the test's recording";
 
@@ -85,9 +86,12 @@ static void parse_line(struct answer *a, struct bytes line)
         }
         while (line.len > 0 && strchr("\"}.", line.base[line.len - 1]))
             line.len--;
+        /* The adapter for MIT's lab cannot run on real processes. */
+        const char *advice = skip_prefix(&line, "mit-raft: ")  ? read_mit_raft_guide
+                             : line_contains(line, "debugger") ? use_replay
+                                                               : use_real_processes;
         answer_give_up(a, STEP_UNSUPPORTED, "cannot run in the simulator: %.*s. %s.",
-                       line.len < 280 ? (int)line.len : 280, (const char *)line.base,
-                       line_contains(line, "debugger") ? use_replay : use_real_processes);
+                       line.len < 280 ? (int)line.len : 280, (const char *)line.base, advice);
     } else if (a->greeting) {
         parse_greeting(a, line);
     } else if (skip_prefix(&line, "{\"done\":true")) {

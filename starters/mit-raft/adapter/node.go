@@ -71,7 +71,7 @@ func init() {
 
 // refuse ends the test without blaming the solution.
 func refuse(format string, args ...any) {
-	fmt.Fprintf(&stdout, "%s\n", toJSON(object{"unsupported": fmt.Sprintf(format, args...)}))
+	fmt.Fprintf(&stdout, "%s\n", toJSON(object{"unsupported": "mit-raft: " + fmt.Sprintf(format, args...)}))
 	os.Exit(2)
 }
 

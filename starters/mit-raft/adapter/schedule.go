@@ -6,6 +6,7 @@ package adapter
 
 import (
 	"runtime"
+	"strings"
 	"time"
 )
 
@@ -83,6 +84,10 @@ func Spin() {
 // Seed replaces the argument of rand.Seed. The lab's servers share one generator, so a constant
 // seed does not give them equal timeouts there.
 func Seed(int64) int64 { return random.Int63() }
+
+// Address replaces the address of a listener, such as a profiler's. Under WASI, Go has a network that
+// never leaves the process, but it cannot resolve names.
+func Address(address string) string { return strings.Replace(address, "localhost:", "127.0.0.1:", 1) }
 
 // Getenv replaces the result of os.Getenv with the variable's value at the time of the build. The
 // simulator hides the environment, but many solutions turn on their logging with it.

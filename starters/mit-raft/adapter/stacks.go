@@ -53,6 +53,14 @@ func waitingGoroutines() (places []string) {
 	return places
 }
 
+// RefuseOnPanic is deferred in the solution's init functions. No Raft exists yet, so a panic there
+// concerns the environment, which is not the same as in the lab.
+func RefuseOnPanic(place string) {
+	if cause := recover(); cause != nil {
+		refuse("The init function at %s panicked (%v).", place, cause)
+	}
+}
+
 // exitOnPanic must be deferred around a call of the solution. It ends the process as Go does.
 func exitOnPanic() {
 	cause := recover()

@@ -105,7 +105,7 @@ func fieldNames(list *ast.FieldList) (names []string) {
 	return names
 }
 
-// connectLab connects the lab's own network and persister to the adapter.
+// connectLab connects the lab's own network and persister, and all init functions, to the adapter.
 func (e *editor) connectLab() {
 	if object := e.syntax.Scope.Lookup("ClientEnd"); object != nil && object.Kind == ast.Typ {
 		if end, ok := object.Decl.(*ast.TypeSpec).Type.(*ast.StructType); ok {
@@ -118,6 +118,8 @@ func (e *editor) connectLab() {
 			receiver = strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*")
 		}
 		switch {
+		case f.Recv == nil && name == "init":
+			e.prepend(f.Body, fmt.Sprintf("defer %sRefuseOnPanic(%q)", hook, e.place(f)))
 		case receiver == "ClientEnd" && name == "Call":
 			e.prepend(f.Body, fmt.Sprintf("return %sCall(%s.OrreryPeer, %s)", hook, fieldNames(f.Recv)[0],
 				strings.Join(fieldNames(f.Type.Params), ", ")))
@@ -137,15 +139,25 @@ func (e *editor) adaptLibraryCall(node ast.Node) {
 		e.wrap(statement, "if false { ", " }") // Under WASI, Go would wait for signals in a busy loop.
 	}
 	call, ok := node.(*ast.CallExpr)
-	if !ok || len(call.Args) != 1 {
+	if !ok || len(call.Args) == 0 {
 		return
 	}
-	if isCallOf(call, "rand.Seed") {
+	literal, isLiteral := call.Args[0].(*ast.BasicLit)
+	switch {
+	case isCallOf(call, "rand.Seed"):
 		e.wrap(call.Args[0], hook+"Seed(", ")")
-	} else if literal, ok := call.Args[0].(*ast.BasicLit); ok && isCallOf(call, "os.Getenv") {
+	case isCallOf(call, "os.Getenv") && isLiteral:
 		name, _ := strconv.Unquote(literal.Value)
 		e.wrap(call, hook+"Getenv(", fmt.Sprintf(", %q)", os.Getenv(name)))
+	case isCallOf(call, "http.ListenAndServe") && len(call.Args) == 2:
+		e.wrap(call.Args[0], hook+"Address(", ")")
+	case isCallOf(call, "net.Listen") && len(call.Args) == 2:
+		e.wrap(call.Args[1], hook+"Address(", ")")
 	}
+}
+
+func (e *editor) place(node ast.Node) string {
+	return fmt.Sprintf("%s:%d", filepath.Base(e.path), positions.Position(node.Pos()).Line)
 }
 
 func isCallOf(expression ast.Expr, name string) bool {
@@ -198,8 +210,7 @@ func (e *editor) markAssignments(statements []ast.Stmt) {
 		}
 		for _, target := range targets {
 			if _, isVariable := target.(*ast.Ident); !isVariable {
-				line := fmt.Sprintf("%s:%d", filepath.Base(e.path), positions.Position(statement.Pos()).Line)
-				e.insert(statement.End(), fmt.Sprintf("; %sAssigned(%q)", hook, line))
+				e.insert(statement.End(), fmt.Sprintf("; %sAssigned(%q)", hook, e.place(statement)))
 				break
 			}
 		}
