@@ -180,9 +180,7 @@ describe.runIf(site !== '')('students who share two computers', () => {
             const files = [{ text: '', student: '', work: [] as Work[] }];
             for (const computer of computers) await computer.load();
             const [first, second] = computers as [Computer, Computer];
-            const unnamed = pick(languageNames);
-            first.edit(unnamed, 1);
-            await first.test(unnamed, 1, 1 + below(first.assignment.scenarios.length));
+            first.edit(pick(languageNames), 1);
             for (const student of students) await first.rename(student);
             await second.rename(pick(students));
 
