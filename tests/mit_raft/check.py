@@ -23,6 +23,7 @@ FAILURES = [
     (2020, "bug-ignores-log", "log", "reordering", "applied another command at index"),
     (2020, "bug-never-backs-up", "log", "reordering", "applied no new command within 10 s"),
     (2020, "bug-skips-bounds-check", "log", "reordering", r"(?s)index out of range.*raft/replication.go:\d+"),
+    (2020, "bug-truncates", "log", "reordering", r"applied another command at index.*{truncation} shortened the log"),
     (2020, "bug-forgets-log", "persistence", "crashes", "applied another command at index"),
     (2025, "bug-withholds-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next"),
     (2025, "bug-applies-under-lock", "snapshots", "lagging", r"(?s)did not return from \w+ within 10s.*{deadlock} \(chan send\)"),
@@ -32,7 +33,7 @@ WARNINGS = [
     (2020, "bug-truncates", "log", "reordering", r"{truncation} shortened the log from length \d+ to \d+ without a conflict"),
     (2020, "bug-commits-old-term", "log", "reordering", r"raised commitIndex to \d+ without an entry from term"),
 ]
-ADAPTER_WORDS = r"orrery_adapter|\bgob\b|\bdisk\b|in_reply_to|for a timer|Operations"
+ADAPTER_WORDS = r"orrery_adapter|\bgob\b|its disk|append_ok|in_reply_to|for a timer|Operations"
 
 
 def lay_out(edition):
@@ -97,6 +98,12 @@ def strict_mode_fails_and_the_failure_can_be_replayed():
     expect("{cleared vote} cleared the vote", orrery(re.search(r"try mit-raft-election .*--seed .*", output)[0], 1, variants=bug))
 
 
+def a_warning_adds_seeds():
+    output = orrery(f"try mit-raft-log --scenario reordering --for 1s --faults none -- {lay_out(2020)}", 0, variants="bug-clears-vote")
+    expect("{cleared vote} cleared the vote.*20 more seeds.* 26 seeds, 0 failed", output)
+    assert output.count("Warning:") == 1, output
+
+
 def a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments():
     raft = lay_out(2025)
     edit(raft / "edition.go", r"ApplyMsg\) raftapi.Raft \{", "ApplyMsg, limit int64, name *string) raftapi.Raft { if limit != 8 { panic(limit) }")
@@ -155,8 +162,8 @@ def cases():
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
     for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
-                 a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run, unwritten_parts_are_named,
-                 bad_input_is_refused, the_cause_is_named_if_orrery_cannot_run_a_raft):
+                 a_warning_adds_seeds, a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
+                 unwritten_parts_are_named, bad_input_is_refused, the_cause_is_named_if_orrery_cannot_run_a_raft):
         yield test.__name__.replace("_", " "), test, ()
     for edition in (2020, 2025):
         for variants in CORRECT:

@@ -12,6 +12,7 @@
 
 /* The failures of a Raft depend on exact timing, so more steps seldom make a test smaller. */
 enum { SHRINK_STEPS = 15000 };
+enum { SEEDS_AFTER_WARNING = 20 };
 
 static const char whole_lab[] = "mit-raft";
 
@@ -88,6 +89,17 @@ int mit_raft_open(struct assignments *list, const char *name, const char *const 
     return first_unwritten ? mit_raft_finish(EXIT_DONE)
                            : cli_fail(EXIT_BAD_USAGE, "your Raft has no Snapshot method, so its "
                                                       "edition of the lab has no such part");
+}
+
+/* In this scenario, late requests provoke a warning, and an aimed partition follows it. A number of
+ * seeds that the user has chosen is left alone. */
+uint64_t mit_raft_seeds_after_warning(const struct try_options *o)
+{
+    const struct assignment *a = o->assignment;
+    return a && o->seeds == a->tests[o->scenario].seeds &&
+                   strcmp(a->file->scenarios[o->scenario]->name, "reordering") == 0
+               ? SEEDS_AFTER_WARNING
+               : 0;
 }
 
 int mit_raft_finish(int code)

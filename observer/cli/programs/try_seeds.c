@@ -2,6 +2,7 @@
 
 #include "cli/common/cli.h"
 #include "cli/programs/log.h"
+#include "cli/programs/mit_raft.h"
 #include "cli/programs/try_leads.h"
 #include "cli/programs/try_report.h"
 #include "course/try_notice.h"
@@ -376,6 +377,29 @@ static void report_warning(const struct campaign *c)
     try_report_print_repeat("This may be harmless. To see the rule that it breaks, run:", &o);
 }
 
+static void pursue_warning(struct campaign *c)
+{
+    struct try_options more = c->options;
+    more.seed += more.seeds;
+    more.seeds = mit_raft_seeds_after_warning(&c->options);
+    if (more.seeds == 0)
+        return;
+    progress_clear();
+    report_warning(c);
+    if (!more.json)
+        printf("Orrery runs %" PRIu64 " more seeds to see whether this can cause a failure.\n",
+               more.seeds);
+    (void)fflush(stdout);
+    struct try_tally t = {0};
+    try_workers_run(c->workers, &more, &t);
+    t.passed += c->tally.passed;
+    t.inconclusive += c->tally.inconclusive;
+    if (c->tally.first_inconclusive)
+        t.first_inconclusive = c->tally.first_inconclusive;
+    t.warned = 0; /* The warning has been reported. */
+    c->tally = t;
+}
+
 static int report_no_failure(const struct campaign *c)
 {
     const struct try_tally *t = &c->tally;
@@ -432,6 +456,8 @@ static int run_campaign(struct campaign *c, struct try_case *result)
     }
     if (!t->failed)
         try_workers_run(c->workers, &c->options, t);
+    if (t->warned && !t->failed && !t->crashed)
+        pursue_warning(c);
     progress_clear();
     if (t->crashed && !t->failed)
         return report_limit(c, 0,

@@ -187,6 +187,16 @@ static void count_commit_toward_partition(struct adversary *a, uint32_t node)
             release_duplicates(a, to);
 }
 
+/* A follower in MIT's lab may just have dropped committed entries. Its leader would send them again
+ * within milliseconds, so the leader is cut off in both directions. */
+static void cut_off_leader_after_warning(struct adversary *a, uint32_t node)
+{
+    if (!a->partitions.active || node == a->leader)
+        return;
+    a->one_way = true; /* cut_off_leader() then skips its one-way step. */
+    a->cut_at = a->now;
+}
+
 /* May cut off a participant that has just voted yes. It stays in doubt for the rest of the episode,
  * which tests whether any node gives up waiting. */
 static void cut_off_participant(struct adversary *a, uint32_t node)
@@ -509,6 +519,8 @@ void adversary_observe(struct adversary *a, uint32_t node, const struct event_he
             handle_election(a, node);
         else if (event->kind == t->committed_type || is_program_event(t, event, "committed"))
             count_commit_toward_partition(a, node);
+        else if (is_program_event(t, event, "lab_warning"))
+            cut_off_leader_after_warning(a, node);
         else if (is_program_event(t, event, "prepared"))
             cut_off_participant(a, node);
         break;

@@ -21,7 +21,6 @@ var (
 	votedTerm = unknown // The term in which the server was seen to cast its current vote.
 	// The number of running RPC handlers for each calling server, and how many of them concern votes.
 	handlersFor, voteHandlersFor = map[int]int{}, map[int]int{}
-	warnedLines                  = map[string]bool{"": true}
 )
 
 func readVariables() variables {
@@ -34,14 +33,14 @@ func beginWatching() {
 	observed, lastSaved = assigned, assigned
 }
 
+// warn reports every occurrence, because Orrery aims a partition at each one.
 func warn(line, summary, rule string, basis ...*guess) {
 	for _, g := range basis {
 		if !g.trusted() {
 			return
 		}
 	}
-	if !warnedLines[line] {
-		warnedLines[line] = true
+	if line != "" {
 		reportFinding(object{"type": "lab_warning", "place": line, "summary": summary, "details": rule})
 	}
 }
