@@ -38,11 +38,20 @@ static void read_result(struct store_operation *o, struct bytes body)
     history__complete__free_unpacked(m, NULL);
 }
 
+/* A history records a SET with a time to live as two operations. */
+static bool is_expiring_set(const History__Invoke *m)
+{
+    return m->n_ops == 2 && strcmp(m->ops[0]->f, "set") == 0 &&
+           strcmp(m->ops[1]->f, "expire") == 0 && m->ops[1]->number > 0 &&
+           bytes_equal(bytes_of(m->ops[0]->key.data, m->ops[0]->key.len),
+                       bytes_of(m->ops[1]->key.data, m->ops[1]->key.len));
+}
+
 static void read_request(struct store_operation *o, struct bytes body)
 {
     History__Invoke *m = history__invoke__unpack(NULL, body.len, body.base);
     struct buf text = {0};
-    if (m && m->n_ops == 1) {
+    if (m && (m->n_ops == 1 || is_expiring_set(m))) {
         const History__Op *op = m->ops[0];
         const ProtobufCBinaryData words[] = {op->key, op->expected, op->value};
         for (const char *c = op->f; *c; c++)
@@ -54,6 +63,8 @@ static void read_request(struct store_operation *o, struct bytes body)
         }
         if (op->number)
             buf_printf(&text, " %" PRId64, op->number);
+        if (m->n_ops == 2)
+            buf_printf(&text, " PX %" PRId64, m->ops[1]->number);
     } else {
         buf_printf(&text, "a batch of operations");
     }

@@ -176,8 +176,8 @@ static void check_expiry(struct lifetimes_check *l, const struct pending_request
     seconds_print(off, sizeof off, early ? least - now : a->at_ns - k->by_ns - k->ttl_ns);
     const uint64_t events[] = {k->ordinal, e->ordinal};
     finding_refute(&l->first, events, 2,
-                   "%s had a time to live of %s, but was %s %s %s its expiry time", key, lives,
-                   early ? "gone" : "still there", off, early ? "before" : "after");
+                   "the key %s had a time to live of %s, but was %s %s %s its expiry time", key,
+                   lives, early ? "gone" : "still there", off, early ? "before" : "after");
 }
 
 static void handle_complete(struct lifetimes_check *l, const struct entry *e, enum promise store,

@@ -140,8 +140,9 @@ static void describe_first_message_on_link(struct tracker *t, const struct entry
         return;
     uint64_t took_ns = tracker_since(t, send.head.mono_ns);
     node_set sender = node_bit(e->head.peer);
+    /* A counterexample's story is limited to what its violation needs. */
     if (e->cause < x->root.ordinal && send.head.mono_ns > link->cut.from_ns &&
-        step_add_event(x, "queued", t->now)->count == 1) {
+        !timeline_info(t->timeline)->minimal && step_add_event(x, "queued", t->now)->count == 1) {
         struct display_style style;
         timeline_message_style(t->timeline, &send, &style);
         step_append(

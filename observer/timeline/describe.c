@@ -446,12 +446,11 @@ static bool skips_sync(const struct telling *w)
 
 static void tell_durable(const struct telling *w)
 {
-    tell_record(w, skips_sync(w) ? "wrote up to record" : "synced up to record",
-                w->event->durable->log, w->event->durable->lsn, "");
-    if (w->event->durable->sync_ns) {
-        buf_append(w->into, bytes_str(" in "));
-        duration(w->event->durable->sync_ns, w->into);
-    }
+    const Orrery__Durable *d = w->event->durable;
+    const char *did = d->sync_ns && !skips_sync(w) ? "synced up to record" : "wrote up to record";
+    tell_record(w, did, d->log, d->lsn, d->sync_ns ? " in " : "");
+    if (d->sync_ns)
+        duration(d->sync_ns, w->into);
 }
 
 static void tell_append(const struct telling *w)

@@ -6,6 +6,7 @@ export interface ClientRequest {
     client: string;
     request: string;
     label: string; // For example, "x=7".
+    readKey: string | undefined; // Only a read has one.
     invokedAt: number;
     event: number;
     completedAt: number; // Zero while the request is pending.
@@ -35,6 +36,7 @@ export function recordInvocation(
         client: `${m.client}`,
         request: `${m.request}`,
         label: operationLabel(m.ops[0]),
+        readKey: m.ops[0]?.f === 'get' ? toPrintable(m.ops[0].key) : undefined,
         invokedAt: at,
         event,
         completedAt: 0,
@@ -47,7 +49,7 @@ export function recordInvocation(
 function resultLabel(m: Complete): string {
     if (m.outcome !== Outcome.OK) return 'refused';
     const op = m.ops[0];
-    return op?.f === 'get' ? (op.absent ? 'nothing' : toPrintable(op.value)) : 'OK';
+    return op?.f === 'get' ? (op.absent ? 'no value' : toPrintable(op.value)) : 'OK';
 }
 
 export function recordCompletion(

@@ -89,6 +89,7 @@
         onbead,
     }: PictureProps<Raft> = $props();
     const slowLinkNs = 300e6;
+    const readLingersNs = 250e6;
     const members = $derived(memberList(s));
     const nodes = $derived(members.map((m) => m.node));
     const layout = $derived((cluster ? liveViewLayout : walkthroughLayout)(nodes, width, height));
@@ -165,6 +166,16 @@
             .slice(-2)
             .join(' '),
     );
+
+    /** A read leaves no entry in a log, so the live view labels the latest one. A larger cluster has no room for that. */
+    const read = $derived.by(() => {
+        const ask = s.asks.at(-1);
+        const server = ask && s.nodes[ask.node];
+        if (!cluster || nodes.length > 3 || ask?.readKey === undefined || !server || !isAlive(server)) return undefined;
+        if (ask.completedAt ? at - ask.completedAt > readLingersNs : ask.invokedAt < server.since) return undefined;
+        const outcome = ask.completedAt ? ask.result : 'waiting';
+        return { node: ask.node, labels: [`GET ${ask.readKey} → ${outcome}`, `GET: ${outcome}`, outcome] };
+    });
 
     const termLabel = (m: Member): string => (m.term < (layout.disc < 26 ? 10 : 100) ? `term ${m.term}` : `${m.term}`);
 
@@ -270,6 +281,12 @@
                 <text class={`role halo ${role}`} x={p.role.x} y={p.role.y} text-anchor={p.role.anchor}
                     >{cluster ? fitText(room, small ? 13 : 17, ...roleLabels(s, m, at, nameOf)) : role}</text
                 >
+                {#if read?.node === m.node}<text
+                        class="read halo"
+                        x={p.role.x}
+                        y={p.y > center.y ? p.role.y - 20 : p.log.y + layout.cell.height + 34}
+                        text-anchor={p.role.anchor}>{fitText(room, small ? 13 : 17, ...read.labels)}</text
+                    >{/if}
                 {#if !show.has('no-logs')}<Log
                         state={s}
                         server={m}
@@ -328,6 +345,10 @@
     }
     .picture.small {
         font-size: 13px;
+    }
+    .picture .read {
+        fill: var(--k-request);
+        font-weight: 600;
     }
     .timer {
         fill: none;
