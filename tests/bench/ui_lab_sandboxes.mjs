@@ -25,7 +25,9 @@ async function play(name) {
     seen.usable = await until(() => find('.picture-frame > svg') && !waiting());
     const screen = () => find('.liveview').className + find('.story').textContent;
     // A later experiment may wait for the learner, so only the first one is timed to its end.
-    for (const [i, experiment] of document.querySelectorAll('.experiments [aria-current]').entries()) {
+    const experiments = [...document.querySelectorAll('.experiments [aria-current]')];
+    if (name === 'raft') experiments.pop(); // Break a rule is not in the sandbox.
+    for (const [i, experiment] of experiments.entries()) {
         experiment.click();
         await until(() => experiment.ariaCurrent === 'true');
         const screenBefore = screen();

@@ -138,6 +138,16 @@ class Progress(OnNewMachine):
         self.ask(completed("walkthrough:raft"))
         self.assertEqual(progress("raft"), {"walkthrough:raft": "done"})
 
+    def test_a_lab_that_was_completed_before_it_had_rules_stays_complete(self):
+        self.notebook.parent.mkdir(mode=0o700)
+        rules = "experiment:raft/break-a-rule"
+        lessons = [name for name, item in checklist("raft").items() if item["core"] and name != rules]
+        answer = field(1, "raft") + field(2, "two-leaders")
+        for version, items, required in ("1.5.0", lessons, False), ("1.5.0", lessons[:-1], True), ("1.6.0", lessons, True):
+            self.notebook.write_text(line(answer, version=version) + "".join(solved_line("", item, version=version) for item in items))
+            self.assertEqual(progress("raft"), dict.fromkeys(items, "done"))
+            self.assertEqual(checklist("raft")[rules]["core"], required, version)
+
     def test_a_saved_file_never_mixes_students(self):
         self.notebook.parent.mkdir(mode=0o700)
         self.notebook.write_text(solved_line("Ada", ELECT) + solved_line("Ben", SPLIT))
@@ -270,6 +280,10 @@ class LabFiles(OnNewMachine):
             ("name: fast-failover", "name: failover", "the name failover is used twice"),
             ("name: fast-failover", "name: Fast/Slow", "name is 'Fast/Slow'"),
             ("repeats: split-vote", "repeats: none", "repeats is 'none'"),
+            ("name: fast-failover", "name: break-a-rule", "the name break-a-rule is used twice"),
+            ("local-reads\n    title: Reads", "none\n    title: Reads", "'none'"),
+            ("refutes: raft/log-matching", "refutes: raft/none", "there is no invariant 'raft/none'"),
+            ("raft.Recovered node=1 last_index=0", "raft.Recovered none=0", "has no field 'none'"),
         ):
             self.write_own_lab(lambda text: text.replace(old, new))
             self.assertRegex(orrery("labs", "check", "mine/lab.yaml").stderr, rf"lab.yaml:\d\d\d.*{error}")

@@ -255,7 +255,7 @@ static int report_failure(const struct exploration *x)
         return report_counterexample(x, given.record);
     if (!paths_make(&paths, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
-    counterexample_name(x, name, sizeof name);
+    counterexample_name(x, "", name, sizeof name);
     (void)snprintf(path, sizeof path, "%s/%s", paths.recordings, name);
     return report_counterexample(x, path);
 }

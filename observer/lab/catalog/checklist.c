@@ -11,6 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The experiment of a lab that has `rules`. The page knows it by this name. */
+static const char break_a_rule[] = "break-a-rule";
+
 struct builder {
     Orrery__Checklist *list;
     const Orrery__Notebook *notebook;
@@ -185,15 +188,16 @@ static void add_lessons(const struct builder *b, const Orrery__Lab *lab)
     add_experiments(b, lab);
 }
 
-/* Design problems came with version 1.5, and a lab that was complete before then stays so. */
-static bool was_complete_without_design(const struct builder *b, const Orrery__Lab *lab)
+/* A lab that was complete stays so. Design problems came with version 1.5, and rules with 1.6. */
+static bool was_complete_before(const struct builder *b, const Orrery__Lab *lab,
+                                const char *version)
 {
     Orrery__Notebook earlier = ORRERY__NOTEBOOK__INIT;
     earlier.entries = must_alloc(1, sizeof(void *));
     earlier.attempts = must_alloc(1, sizeof(void *));
     for (size_t i = 0; i < b->notebook->n_entries + b->notebook->n_attempts; i++) {
         const Orrery__NotebookEntry *entry = notebook_at(b->notebook, i);
-        if (strverscmp(entry->version, "1.5") < 0)
+        if (strverscmp(entry->version, version) < 0)
             notebook_keep(&earlier, (Orrery__NotebookEntry *)(uintptr_t)entry);
     }
     Orrery__Checklist *list = new_checklist(lab);
@@ -207,12 +211,21 @@ static bool was_complete_without_design(const struct builder *b, const Orrery__L
     return complete;
 }
 
+static void add_break_a_rule(const struct builder *b, const Orrery__Lab *lab)
+{
+    char name[2 * LAB_NAME_MAX];
+    (void)snprintf(name, sizeof name, "%s/%s", lab->name, break_a_rule);
+    Orrery__ChecklistItem *item = add_item(b, ITEM_KIND(EXPERIMENT), name, "Break a rule");
+    item->index = lab->sandbox ? (uint32_t)lab->sandbox->n_experiments : 0;
+    item->core = !was_complete_before(b, lab, "1.6");
+}
+
 static void add_task(const struct builder *b, const Orrery__Lab *lab,
                      const Orrery__TaskSummary *task)
 {
     Orrery__ChecklistItem *item =
         add_item(b, task->design ? ITEM_KIND(DESIGN) : ITEM_KIND(TASK), task->name, task->title);
-    item->core = task->design && !task->unlisted && !was_complete_without_design(b, lab);
+    item->core = task->design && !task->unlisted && !was_complete_before(b, lab, "1.5");
     item->unlisted = task->unlisted;
     item->state = task->solved ? ITEM_STATE(DONE) : ITEM_STATE(OPEN);
     note_work(item, find_latest(b, task->name, ""));
@@ -237,6 +250,8 @@ Orrery__Checklist *checklist_make(const Orrery__Lab *lab, const Orrery__Labs *ca
 {
     const struct builder b = {new_checklist(lab), notebook, student_of(notebook)};
     add_lessons(&b, lab);
+    if (lab->n_rules)
+        add_break_a_rule(&b, lab);
     for (size_t i = 0; i < catalog->n_tasks; i++)
         if (is_part_of(lab, catalog->tasks[i]->name) && catalog->tasks[i]->design)
             add_task(&b, lab, catalog->tasks[i]);
@@ -268,7 +283,7 @@ static void lint_experiment(struct lab_file *file, const Orrery__Sandbox *sandbo
     char number[LAB_NAME_MAX], other[LAB_NAME_MAX];
     const char *name = experiment_name(sandbox, i, number);
     const char *repeats = sandbox->experiments[i]->repeats;
-    bool is_taken = false;
+    bool is_taken = file->lab->n_rules && strcmp(name, break_a_rule) == 0;
     for (size_t k = 0; k < i; k++)
         is_taken |= strcmp(experiment_name(sandbox, k, other), name) == 0;
     lint_name(file, sandbox->experiments[i], name, is_taken);

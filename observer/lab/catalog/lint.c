@@ -97,6 +97,38 @@ static void lint_flaws(struct lint *l)
     }
 }
 
+static void lint_rule_moment(struct lint *l, const Orrery__RuleMoment *moment)
+{
+    lint_require(l, moment, moment->event, "event");
+    lint_require(l, moment, moment->say, "say");
+    if (*moment->event)
+        lint_pattern(l, moment->event, moment->event);
+}
+
+static void lint_rule(struct lint *l, const Orrery__Rule *rule)
+{
+    char why[400];
+    lint_require(l, rule, rule->flaw, "flaw");
+    lint_require(l, rule, rule->title, "title");
+    lint_require(l, rule, rule->ask, "ask");
+    if (*rule->flaw && l->words.n && !has_flaw(l, rule->flaw, why, sizeof why))
+        lab_fault(l->file, rule->flaw, "%s", why);
+    if (rule->n_choices < 2 || rule->n_steps == 0)
+        lab_fault(l->file, rule, "a rule needs at least two choices and one step");
+    for (size_t i = 0; i < rule->n_choices; i++)
+        if (*rule->choices[i]->refutes)
+            lint_checked(l, rule->choices[i]->refutes, rule->choices[i]->refutes);
+    for (size_t i = 0; i < rule->n_steps; i++) {
+        const Orrery__RuleStep *step = rule->steps[i];
+        if (step->removed)
+            lint_rule_moment(l, step->removed);
+        else
+            lab_fault(l->file, step, "removed is missing");
+        if (step->restored)
+            lint_rule_moment(l, step->restored);
+    }
+}
+
 static void lint_invariants(struct lint *l)
 {
     for (size_t i = 0; i < l->lab->n_invariants; i++) {
@@ -228,6 +260,8 @@ void lab_lint(struct lab_file *f)
     lint_goals(l);
     lint_invariants(l);
     lint_flaws(l);
+    for (size_t i = 0; i < l->lab->n_rules; i++)
+        lint_rule(l, l->lab->rules[i]);
     for (size_t i = 0; i < l->lab->n_controls; i++)
         lint_control(l, l->lab->controls[i]);
     if (f->n_faults == 0 && !f->lab->task && !l->sandbox)

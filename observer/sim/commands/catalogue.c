@@ -78,6 +78,7 @@ static void add_preset(Orrery__Protocol *p)
     const struct subject *subject = subject_find(p->name);
     const struct preset *preset = subject ? subject->preset : NULL;
     p->title = must_copy(subject && subject->title ? subject->title : p->name);
+    p->explorable = subject && subject->scenarios;
     p->watchable_nodes = preset && preset->nodes ? preset->nodes : p->usual_nodes;
     p->watchable_settings = must_alloc(PRESET_LIST_MAX, sizeof *p->watchable_settings);
     for (size_t i = 0; preset && i < PRESET_LIST_MAX && preset->settings[i]; i++)

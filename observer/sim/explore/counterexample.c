@@ -96,10 +96,10 @@ static bool drop_commands(struct counterexample *c)
     return dropped;
 }
 
-void counterexample_name(const struct exploration *x, char *name, size_t size)
+void counterexample_name(const struct exploration *x, const char *suffix, char *name, size_t size)
 {
-    (void)snprintf(name, size, "explore-%s-%08x.orr", x->base.protocol,
-                   (uint32_t)hash_bytes(EDITION, buf_bytes(&x->line)));
+    (void)snprintf(name, size, "explore-%s-%08x%s.orr", x->base.protocol,
+                   (uint32_t)hash_bytes(EDITION, buf_bytes(&x->line)), suffix);
 }
 
 bool counterexample_record(const struct exploration *x, const char *path, struct counterexample *c,
@@ -114,4 +114,15 @@ bool counterexample_record(const struct exploration *x, const char *path, struct
         end_early(c);
     while (drop_commands(c));
     return replay(c, path, why, why_size) == 1;
+}
+
+int counterexample_record_restored(const struct exploration *x, const struct counterexample *c,
+                                   const char *path, char *why, size_t why_size)
+{
+    const struct trial_watch watch = {.recording = path};
+    struct outcome o;
+    struct trial restored = c->trial;
+    restored.n_flaws = 0;
+    restored.end += x->scenarios[x->total.scenario].settle_ms * NSEC_PER_MS;
+    return trial_run(&restored, &watch, &o, why, why_size) == 0 ? !o.failed : -1;
 }

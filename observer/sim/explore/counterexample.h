@@ -12,13 +12,18 @@ struct counterexample {
     bool needs_bug;    /* The same run passes without the injected bugs. */
 };
 
-/* Writes a file name for the recording, which differs between searches. */
-void counterexample_name(const struct exploration *x, char *name, size_t size);
+/* Writes a file name for a recording, which differs between searches and ends in `suffix`.orr. */
+void counterexample_name(const struct exploration *x, const char *suffix, char *name, size_t size);
 
 /* Ends the failed run as early as possible, drops every request and repair without which it still
  * fails the same check, and records it at `path`. This takes a few dozen runs. Returns false and
  * sets `why` if the recording cannot be created. Either way, free `c->trial` with trial_free(). */
 bool counterexample_record(const struct exploration *x, const char *path, struct counterexample *c,
                            char *why, size_t why_size);
+
+/* Records the same commands without the injected bugs, and lets the run settle afterward. Returns
+ * 1 if that run passes, 0 if it fails, and a negative number with `why` set on error. */
+int counterexample_record_restored(const struct exploration *x, const struct counterexample *c,
+                                   const char *path, char *why, size_t why_size);
 
 #endif

@@ -3,7 +3,7 @@
     import type { Snippet } from 'svelte';
     import type { Session } from '../model/session.svelte';
     import Icon from '../shell/Icon.svelte';
-    import { stateOf } from './items';
+    import { findItem, stateOf } from './items';
     import { State } from './path';
     import { place } from './place.svelte';
 
@@ -16,6 +16,10 @@
     let { session, noun, ids, children }: Props = $props();
 
     const suffixes = { [State.OPEN]: '', [State.SHOWN]: ', shown', [State.DONE]: ', solved' };
+
+    function open(id: string): void {
+        if (!place.open(id) && id !== place.here) location.hash = findItem(session, id)?.href ?? location.hash;
+    }
 </script>
 
 <header>
@@ -29,7 +33,7 @@
             class:shown={state === State.SHOWN}
             aria-current={id === place.here}
             aria-label="{noun} {i + 1}{suffixes[state]}"
-            onclick={() => place.open(id)}
+            onclick={() => open(id)}
             >{#if state === State.DONE}<Icon name="check" />{:else}{i + 1}{/if}</button
         >
     {/each}

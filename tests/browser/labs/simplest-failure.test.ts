@@ -1,0 +1,98 @@
+// The search for the simplest failure, in a custom cluster and in Raft's last experiment.
+import type { Page } from 'playwright-core';
+import { afterAll, describe, expect, it } from 'vitest';
+import { ownObserver } from '../support/observer';
+import { browse, desk, expectDrawn, hand, openPrivate, unsound, visitLive } from '../support/page';
+import { serve } from '../support/plain';
+import { button } from '../support/puzzles';
+
+const site = process.env.ORRERY_SITE ?? '';
+const [browser, own, served] = await Promise.all([browse(), ownObserver(), site ? serve(site) : undefined]);
+afterAll(async () => {
+    await browser.close();
+    served?.end();
+});
+
+/** Removes a rule, makes a prediction, and steps to the end of the comparison. */
+async function breakRule(page: Page, rule: string, prediction: string): Promise<void> {
+    await page.getByRole('button', { name: rule }).click();
+    await page.getByRole('button', { name: prediction }).click();
+    await button(page, 'Find the simplest failure').click();
+    const status = await page.getByText(/^Step 1 of|^The search failed|^No violation/).innerText();
+    expect(status).toMatch(/^Step 1 of/);
+    for (let step = 1; step < Number(/of (\d+)/.exec(status)?.[1]); step++) await button(page, 'Next step').click();
+    await page.getByRole('region', { name: 'With the rule' }).getByText('No violation was found').waitFor();
+}
+
+describe.each([
+    { place: 'an observer', address: own.address, size: desk },
+    ...(served ? [{ place: 'the static site', address: served.address, size: hand }] : []),
+])('with $place', ({ address, size }) => {
+    it('stops a search, states the bounds of a pass, and opens a counterexample', async () => {
+        const { page, complaints } = await openPrivate(browser, size, 'dark');
+        const find = button(page, 'Find the simplest failure');
+        await visitLive(page, address, '#/sandbox');
+        await page.getByRole('radio', { name: /^Raft/ }).check();
+        await find.click();
+        await page.getByText('Runs so far').waitFor();
+        await button(page, 'Stop the search').click();
+
+        // These timeouts outlast every scenario, so nothing happens that a fault could disturb.
+        await page.getByText(/^\d+ settings/).click();
+        await page.getByLabel('election ms min').fill('60000');
+        await find.click();
+        await page.getByText(/^The search failed: .*election_ms_m/).waitFor();
+        await page.getByLabel('election ms max').fill('70000');
+        await find.click();
+        await page
+            .getByText(/An election: 3 servers, up to 2 faults.*never exercised:.*raft\/election-safety/s)
+            .waitFor();
+
+        await page.getByLabel('election ms min').clear();
+        await page.getByLabel('election ms max').clear();
+        await page.getByRole('checkbox', { name: 'vote-not-persisted' }).check();
+        await find.click();
+        await page.getByRole('heading', { name: 'A node forgot an earlier vote' }).waitFor();
+        expect(await page.locator('.account li').nth(1).textContent()).toContain('cut the power to n1');
+        expect(complaints).toEqual([]);
+    });
+
+    it('compares a failure with the same run under the rule, and credits the experiment', async () => {
+        const { page, complaints } = await openPrivate(browser, size, 'light');
+        await visitLive(page, address, '#/lab/raft/chapter/sandbox/sim');
+        await button(page, 'Experiment 3').click();
+        await breakRule(page, 'Reads go through the leader', 'Nothing, because');
+        await page
+            .getByRole('region', { name: 'Without the rule' })
+            .getByText(/^GET.* no value$/)
+            .waitFor();
+        await page
+            .getByRole('region', { name: 'With the rule' })
+            .getByText(/^GET.* waiting$/)
+            .waitFor();
+        await page.getByText('Your prediction was incorrect.').waitFor();
+        await button(page, 'Experiment 3, solved').waitFor();
+        await expectDrawn(page, `break-a-rule-${size.width}`);
+        expect(await unsound(page)).toEqual([]);
+        expect(complaints).toEqual([]);
+    });
+});
+
+it('finds every step and the correct prediction of each rule in the real runs', async () => {
+    const rules = {
+        'The election restriction': 'A server that lacks a committed entry',
+        'Durable votes': 'A server votes for two candidates',
+        'Durable entries': 'A server loses an entry',
+        'Reads go through the leader': 'A read misses a write',
+    };
+    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    await visitLive(page, own.address, '#/lab/raft?rules');
+    await page.getByText('Which rule').waitFor();
+    expect(await page.locator('button.rule b').allInnerTexts()).toEqual(Object.keys(rules));
+    for (const [rule, prediction] of Object.entries(rules)) {
+        await breakRule(page, rule, prediction);
+        await page.getByText('Your prediction was correct.').waitFor();
+        await button(page, 'Choose another rule').click();
+    }
+    expect(complaints).toEqual([]);
+});
