@@ -8,6 +8,7 @@ set(ORRERY_PAGE_DIR ${PROJECT_BINARY_DIR}/page CACHE PATH "Where the page is bui
 file(MAKE_DIRECTORY ${ORRERY_PAGE_DIR}/data)
 configure_file(${PROJECT_SOURCE_DIR}/observer/ml/copyright ${ORRERY_PAGE_DIR}/data/copyright COPYONLY)
 configure_file(${PROJECT_SOURCE_DIR}/observer/ml/glove.bin ${ORRERY_PAGE_DIR}/data/glove.bin COPYONLY)
+configure_file(${PROJECT_SOURCE_DIR}/observer/ml/attention/checkpoint.bin ${ORRERY_PAGE_DIR}/data/attention-checkpoint.bin COPYONLY)
 # DistilBERT has the same license as Orrery, so its notice is followed by that text.
 file(READ ${PROJECT_SOURCE_DIR}/observer/ml/distilbert/NOTICE notice)
 file(READ ${PROJECT_SOURCE_DIR}/LICENSE apache_license)

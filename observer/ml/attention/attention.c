@@ -19,7 +19,10 @@ enum { SOURCE_AFTER = 600 };
 /* A command that runs gradually, one token or score at a time, so that the user can watch. */
 enum job { JOB_NONE, JOB_READ, JOB_PREDICT, JOB_LOOK, JOB_WRITE };
 
+static const char *const files[] = {"attention-checkpoint.bin", NULL};
+
 struct module {
+    const struct core_config *config;
     /* A copy of the settings, whose strings point to the `prompt` and `source` buffers below. */
     Attention__Settings settings;
     char prompt[TEXT_BYTES], source[SOURCE_MAX + 1];
@@ -133,6 +136,7 @@ static void copy_settings(struct module *m, const Attention__Settings *s)
 static void module_init(void *core, const struct core_config *config)
 {
     struct module *m = core;
+    m->config = config;
     copy_settings(m, (const Attention__Settings *)config->settings);
     m->training_deadline = m->job_deadline = NSEC_NEVER;
 }
@@ -368,6 +372,26 @@ static const char *handle_look_command(struct module *m, const struct input *in)
     return NULL;
 }
 
+/* Handles `load`, which saves the time that training takes in a browser. */
+static const char *handle_load_command(struct module *m, const struct input *in, struct out *out)
+{
+    const struct core_file *checkpoint = m->config->files[0];
+    if (in->order.n > 0)
+        return "load takes no arguments";
+    if (m->settings.layers != 2 || m->settings.heads != 1 || !m->trainer.start_token)
+        return "the checkpoint needs layers=2, heads=1, start_token=true and no source";
+    if (!checkpoint || checkpoint->bytes.len != CHECKPOINT_BYTES)
+        return "the file attention-checkpoint.bin is missing or damaged; reinstall Orrery";
+    reset_model_and_trainer(m);
+    trainer_load_checkpoint(&m->trainer, checkpoint->bytes.base);
+    apply_hyperparameters(m);
+    rerun_forward_pass(m);
+    schedule_training(m, in->now);
+    struct reading r = current_model_state(m);
+    (void)emit_prediction(&r, out);
+    return NULL;
+}
+
 enum {
     COMMAND_READ,
     COMMAND_LOOK,
@@ -377,10 +401,11 @@ enum {
     COMMAND_TEST,
     COMMAND_PREDICT,
     COMMAND_EXPLAIN,
-    COMMAND_ATTEND
+    COMMAND_ATTEND,
+    COMMAND_LOAD
 };
-static const char *const orders[] = {"read", "look",    "guess",   "learn",  "write",
-                                     "test", "predict", "explain", "attend", NULL};
+static const char *const orders[] = {"read",    "look",    "guess",  "learn", "write", "test",
+                                     "predict", "explain", "attend", "load",  NULL};
 
 /* Runs a user's command. Returns an error message, or NULL on success. */
 static const char *dispatch_command(struct module *m, const struct input *in, struct out *out)
@@ -397,6 +422,8 @@ static const char *dispatch_command(struct module *m, const struct input *in, st
         return handle_explain_command(m, in, out);
     case COMMAND_ATTEND:
         return manual_head_attend(in, m->text.n, out);
+    case COMMAND_LOAD:
+        return handle_load_command(m, in, out);
     case COMMAND_LOOK:
         return handle_look_command(m, in);
     case COMMAND_GUESS:
@@ -516,6 +543,7 @@ const struct core_ops attention_ops = {
     .settings = &attention__settings__descriptor,
     .view_type = &attention__view__descriptor,
     .traces = traces,
+    .files = files,
     .orders = orders,
     .schema = schema_attention,
     .defaults = module_defaults,

@@ -142,6 +142,17 @@ bool trainer_train_example(struct trainer *t)
     return true;
 }
 
+void trainer_load_checkpoint(struct trainer *t, const uint8_t checkpoint[CHECKPOINT_BYTES])
+{
+    double *weights = (double *)&t->net.weights;
+    for (size_t i = 0; i < WEIGHTS_MAX; i++) {
+        float weight;
+        memcpy(&weight, checkpoint + i * sizeof weight, sizeof weight);
+        weights[i] = weight;
+    }
+    t->steps = CHECKPOINT_STEPS;
+}
+
 struct score trainer_evaluate(struct trainer *t)
 {
     struct score score = {0};

@@ -59,6 +59,13 @@ void trainer_init(struct trainer *t, uint64_t seed);
 /* Trains on one example. Returns true if that completed a batch and updated the weights. */
 bool trainer_train_example(struct trainer *t);
 
+/* A checkpoint holds every weight as a little-endian float. The one that Orrery ships is from a
+ * model with two layers, one head and a start token. test_attention.c trains it again to verify it.
+ */
+enum { CHECKPOINT_STEPS = 360, CHECKPOINT_BYTES = WEIGHTS_MAX * sizeof(float) };
+/* Replaces the weights of a trainer that has not trained yet. */
+void trainer_load_checkpoint(struct trainer *t, const uint8_t checkpoint[CHECKPOINT_BYTES]);
+
 /* Scores a batch of new examples without updating the weights. */
 struct score trainer_evaluate(struct trainer *t);
 

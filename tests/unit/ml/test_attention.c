@@ -10,6 +10,8 @@
 #include "ml/attention/trainer.h"
 
 #include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct transformer net;
@@ -236,6 +238,34 @@ static void training_learns_a_source_text(void **state)
     assert_true(one.last.novel > 0 && one.last.novel_hits < one.last.novel / 2);
 }
 
+/* The settings are those of the lab's experiments, which train the same model after a restart. */
+static void the_checkpoint_is_the_result_of_training(void **state)
+{
+    (void)state;
+    static float trained[WEIGHTS_MAX], stored[WEIGHTS_MAX];
+    if (SLOWNESS > 1)
+        skip();
+    memset(&one, 0, sizeof one);
+    transformer_init(&one.net, 2, 1);
+    one.rate = 0.008;
+    one.start_token = true;
+    trainer_init(&one, 28);
+    while (one.steps < CHECKPOINT_STEPS)
+        (void)trainer_train_example(&one);
+    for (size_t i = 0; i < WEIGHTS_MAX; i++)
+        trained[i] = (float)((const double *)&one.net.weights)[i];
+
+    const char *rewrite = getenv("REWRITE");
+    FILE *file = fopen(ORRERY_SOURCE "/observer/ml/attention/checkpoint.bin", rewrite ? "w+" : "r");
+    assert_non_null(file);
+    if (rewrite)
+        assert_int_equal(fwrite(trained, sizeof trained, 1, file), 1);
+    assert_int_equal(fseek(file, 0, SEEK_SET), 0);
+    assert_int_equal(fread(stored, sizeof stored, 1, file), 1);
+    assert_int_equal(fclose(file), 0);
+    assert_memory_equal(stored, trained, sizeof trained);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -247,6 +277,7 @@ int main(void)
         cmocka_unit_test(text_is_encoded_as_words),
         cmocka_unit_test(text_is_encoded_as_characters),
         cmocka_unit_test(training_learns_a_source_text),
+        cmocka_unit_test(the_checkpoint_is_the_result_of_training),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
