@@ -8,7 +8,16 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { isSettled, linesOf, seriesOf, type Hand, type Move, type Puzzle } from '../src/hand/hand';
+import {
+    isSettled,
+    linesOf,
+    openingLength,
+    openingMoves,
+    seriesOf,
+    type Hand,
+    type Move,
+    type Puzzle,
+} from '../src/hand/hand';
 import { handReducer, type HandState } from '../src/hand/state';
 import type { Reducer } from '../src/model/fold';
 import { isOf, Lives, type Happening } from '../src/model/happening';
@@ -249,6 +258,8 @@ export async function tryPuzzle<S>(
 export function testSolutions<S>(lab: string, hand: Hand<S>): void {
     it.each(hand.puzzles)(`${lab}: the solution of $name solves it`, async (puzzle) => {
         const cluster = await Cluster.start(lab, hand);
+        await cluster.make(...openingMoves(puzzle));
+        expect(openingLength(puzzle, cluster.s.commands)).toBe(cluster.s.commands.length);
         const early = await attempt(cluster, puzzle, puzzle.solution.slice(0, -1));
         expect(early.lesson, early.story).toBe('');
         const { lesson, story } = await attempt(cluster, puzzle, puzzle.solution.slice(-1));

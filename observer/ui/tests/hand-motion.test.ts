@@ -32,8 +32,17 @@ it.each([
         trip('b', 'second'),
         trip('b', 'third'),
     );
-    const s = { stage: 'now', accounts } as State;
+    const s = { stage: 'now', accounts, commands: [] } as unknown as State;
     expect(new Motion(() => ({ s, clicks: [1], still: false, timersRun: false, ...scene })).seen.stage).toBe(stage);
+});
+
+it.each([
+    { deliveries: 1, drawn: [['request'], ['reply']] },
+    { deliveries: 2, drawn: [['request']] },
+])('draws $drawn after a click with $deliveries deliveries', ({ deliveries, drawn }) => {
+    const accounts = dated(trip('b', 'request'), { ...trip('c', 'reply'), held: true });
+    const s = { accounts, commands: Array(deliveries).fill({ event: 1, delivery: {} }) } as unknown as State;
+    expect(labels([...new Motion(() => ({ s, clicks: [1], still: true, timersRun: false })).steps])).toEqual(drawn);
 });
 
 it.each([0, 120, 240])('keeps an arrow and its label on the board and off the text in the row at %i', (y) => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { deliver, deliverAll } from '../src/hand/hand';
+import { deliver, deliverAll, openingLength, openingMoves } from '../src/hand/hand';
 import { mergeSentences } from '../src/hand/journal';
 import hand from '../src/stages/raft/hand/hand';
 import { heartbeat, letterOf, outcomeOf, timeOut, whyNoWrite, write, writesOf } from '../src/stages/raft/hand/writes';
@@ -14,10 +14,26 @@ const establish = [timeOut(1), ...round, ...round];
 
 testSolutions(lab, hand);
 
+it('opens the later puzzles with a leader, but counts other first moves as those of the learner', async () => {
+    const puzzle = hand.puzzles.find(({ name }) => name === 'lose-write')!;
+    const [opened, restored] = [await Cluster.start(lab, hand), await Cluster.start(lab, hand)];
+    await opened.make(...openingMoves(puzzle));
+    expect([whyNoWrite(opened.s, 1), opened.s.held]).toEqual([false, []]);
+    await restored.make(timeOut(2), ...round, ...round, write(2));
+    expect(openingLength(puzzle, restored.s.commands)).toBe(0);
+});
+
 it('merges the sentences of servers that did the same', async () => {
     const { journal } = await tryPuzzle(lab, hand, 'elect', [...establish, write(1), deliverAll()]);
     const stored = mergeSentences(journal).filter(({ text }) => text.includes('stored entry 2'));
     expect(stored.map(({ text }) => text)).toEqual([expect.stringMatching(/^B, C, D,? and E stored entry 2 /)]);
+});
+
+it('merges refusals, and counts the votes of their candidate once', async () => {
+    const { journal } = await tryPuzzle(lab, hand, 'elect', [...establish, write(1), timeOut(2), ...round]);
+    const texts = mergeSentences(journal).map(({ text }) => text);
+    expect(texts).toContain('A, C, D and E refused B, because their own logs are more up to date.');
+    expect(texts.filter((text) => text.startsWith('B has '))).toEqual(['B has 1 vote, but it needs 3.']);
 });
 
 it('says that a write which every server stores gives no stale candidate', async () => {

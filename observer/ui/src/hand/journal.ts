@@ -11,7 +11,7 @@ export function mergeSentences(sentences: readonly Sentence[]): Sentence[] {
         if (alike[0] !== sentence) return [];
         const names = [...new Set(alike.flatMap(({ plural }) => plural?.name ?? []))].sort();
         if (sentence.plural && names.length > 1) return { ...sentence, text: sentence.plural.text(list(names)) };
-        return alike.length > 1
+        return alike.length > 1 && !sentence.plural
             ? { ...sentence, text: sentence.text.replace(/\.$/, ` (${alike.length} times).`) }
             : sentence;
     });

@@ -14,6 +14,11 @@ export interface Scene<S> {
     timersRun: boolean; // The events then have no end, so the picture must not lag behind them.
 }
 
+const withoutHeldTrips = <S>(account: DatedAccount<S>): DatedAccount<S> => ({
+    ...account,
+    trips: account.trips?.filter(({ held }) => !held) ?? [],
+});
+
 export class Motion<S> {
     readonly scene: Scene<S>;
     readonly accounts: readonly DatedAccount<S>[]; // Those of the latest move.
@@ -32,10 +37,14 @@ export class Motion<S> {
         this.move = $derived(this.scene.clicks.length);
         this.still = $derived(this.scene.still || this.scene.timersRun);
         const all = $derived(this.scene.s.accounts);
-        const firstEvent = $derived(this.scene.clicks.at(-1) ?? 0);
+        // Commands without a click belong to the puzzle's opening, which is not played.
+        const firstEvent = $derived(this.scene.clicks.at(-1) ?? (this.scene.s.commands.length > 0 ? Infinity : 0));
         this.accounts = $derived(all.filter(({ event }) => event >= firstEvent));
         const timersRun = $derived(this.scene.timersRun);
-        this.steps = $derived(timersRun ? latestStep(this.accounts) : stepsOf(this.accounts));
+        // After several deliveries at once, the arrows of all the replies would cross, so the replies get none.
+        const deliveries = $derived(this.scene.s.commands.filter((one) => one.delivery && one.event >= firstEvent));
+        const drawn = $derived(deliveries.length > 1 ? this.accounts.map(withoutHeldTrips) : this.accounts);
+        this.steps = $derived(timersRun ? latestStep(drawn) : stepsOf(drawn));
         this.landed = $derived(this.move === this.played.move ? this.played.steps : this.still ? Infinity : 0);
         this.moving = $derived(this.landed < this.steps.length);
         const awaited = $derived(

@@ -5,7 +5,7 @@ import type { Happening } from '../../../model/happening';
 import type { Ballot, Committed, Elected, Message, SteppedDown, Tally } from '../../../wire/gen/raft_pb';
 import { isWrite } from '../entry';
 import { leader, type Member } from '../model';
-import { hueOf, labelOf, refusals } from './messages';
+import { hueOf, labelOf, refusals, sharedRefusals } from './messages';
 import { justDeleted, letterOf, majority, type State } from './writes';
 
 // An account with a headline appears beside its server. The others would displace a more important one there.
@@ -41,14 +41,21 @@ function explainElection(h: Happening, s: State): Account | undefined {
                       headline: 'Vote refused',
                       tone: 'bad',
                       text: `${name} refused ${letterOf(candidate)}, because ${refusals[refusal]}.`,
+                      plural: {
+                          name,
+                          text: (names) =>
+                              `${names} refused ${letterOf(candidate)}, because ${sharedRefusals[refusal]}.`,
+                      },
                   };
         }
         case 'raft.Tally': {
             const { granted, refused } = h.message as Tally;
             if (granted.length + refused.length < 2 || granted.length >= majority(s)) return undefined;
+            const votes = many(granted.length, 'vote');
             return {
                 headline: 'No majority',
-                text: `${name} has ${many(granted.length, 'vote')}, but it needs ${majority(s)}.`,
+                text: `${name} has ${votes}, but it needs ${majority(s)}.`,
+                plural: { name, text: (names) => `${names} each have ${votes}, but they need ${majority(s)}.` },
             };
         }
         case 'raft.Elected': {
@@ -125,6 +132,11 @@ function explainArrival(me: Member, from: number, { kind }: Message): Account | 
             headline: 'Stale term',
             tone: 'bad',
             text: `${name} rejected ${sender}’s message from term ${kind.value.term}, because ${name} is already in term ${me.term}.`,
+            plural: {
+                name,
+                text: (names) =>
+                    `${names} rejected ${sender}’s messages from term ${kind.value.term}, because they are already in term ${me.term}.`,
+            },
         };
     if (kind.case === 'appendEntries' && kind.value.entries.length === 0)
         return {

@@ -1,4 +1,4 @@
-import { deliver, deliverAll, type Move, type Puzzle } from '../../../hand/hand';
+import { deliver, deliverAll, type Move, type OpeningMove, type Puzzle } from '../../../hand/hand';
 import { list } from '../../../model/format';
 import { Refusal } from '../../../wire/gen/raft_pb';
 import { leader, memberList, type Raft } from '../model';
@@ -56,6 +56,11 @@ const isRebuilding = (s: State): boolean => memberList(s.stage).some(isRecoverin
 const elect = (node: number): Move<Raft>[] => [timeOut(node), deliverAll(), deliverAll()];
 const roundTrip = (a: number, b: number): Move<Raft>[] => [deliver({ from: a, to: b }), deliver({ from: b, to: a })];
 
+const requests = [2, 3, 4, 5].map((to) => ({ from: 1, to }));
+const round = [...requests, ...requests.map(({ from, to }) => ({ from: to, to: from }))];
+/** Server A wins the election, and then every server stores its first entry. */
+const withLeader: OpeningMove[] = [timeOut(1), ...round, ...round];
+
 export const puzzles: Puzzle<Raft>[] = [
     {
         name: 'elect',
@@ -94,7 +99,7 @@ export const puzzles: Puzzle<Raft>[] = [
     },
     {
         name: 'lose-write',
-        goal: 'Lose a write. A leader must accept it, and then it must vanish from every log.',
+        goal: 'Lose a write. The leader must accept it, and then it must vanish from every log.',
         hint: 'Keep the write from spreading, and elect a leader that never saw it. Then let the old leader hear from the new one.',
         solved(s, since) {
             const lost = writesOf(s).find((w) => w.holders.length === 0 && wasDeleted(s, w, since));
@@ -113,7 +118,8 @@ export const puzzles: Puzzle<Raft>[] = [
                 ? `The new leader has ${last.cell.short}, and a leader never deletes its own entries.`
                 : `${last.cell.short} is still in the log of ${letters(last.holders)}.`;
         },
-        solution: [...elect(1), write(1), 'kill n1', ...elect(2), 'restart n1', deliver({ from: 2, to: 1 })],
+        opening: withLeader,
+        solution: [write(1), 'kill n1', ...elect(2), 'restart n1', deliver({ from: 2, to: 1 })],
     },
     {
         name: 'rescue-write',
@@ -139,9 +145,8 @@ export const puzzles: Puzzle<Raft>[] = [
                 `The new leader, ${letterOf(newest.leader)}, lacks ${now.cell.short} and will overwrite it.`
             );
         },
+        opening: withLeader,
         solution: [
-            ...elect(1),
-            ...roundTrip(1, 2),
             write(1),
             deliver({ from: 1, to: 2 }),
             'kill n1',
@@ -174,9 +179,8 @@ export const puzzles: Puzzle<Raft>[] = [
                 ? `${letterOf(campaign.candidate)} campaigned in a term that already had a leader, and then received ${last.cell.short}. Try another write.`
                 : `Every server has ${last.cell.short}. Try another write.`;
         },
+        opening: withLeader,
         solution: [
-            ...elect(1),
-            ...[deliverAll(), deliverAll()],
             write(1),
             ...roundTrip(1, 2),
             ...roundTrip(1, 3),
