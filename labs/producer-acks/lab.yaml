@@ -2,7 +2,7 @@
 # alive when two brokers are down. The links between the replicas are slow, so a leader can crash before a follower has
 # its newest records.
 name: producer-acks
-revision: 5
+revision: 6
 title: Producer Acknowledgments
 group: kafka
 promise: When a producer can trust that a write will survive a crash, and how long it has to wait.
@@ -153,19 +153,19 @@ beats:
         until:
           - {event: kafka.Led node=n2, after: run, catch: ["leader = leader", "next = node"]}
         wait_ms: 200
-      # Brokers 1 and 2 swap roles after each attempt.
+      # A second failover makes broker 1 the leader again.
       restore:
         do: [set n6 request_timeout_ms=1000 retry_backoff_ms=100, hold n$leader n$next --off, hold n$leader n3 --off, restart n$leader]
         until:
-          - {event: start, catch: "next = node"}
-          - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, catch: "leader = node"}
+          - {event: kafka.InSync in_sync=1 in_sync=2 in_sync=3, then: kill n$next}
+          - {event: kafka.Led node=n$leader leader=$leader, then: restart n$next}
+          - {event: kafka.InSync node=n$leader in_sync=1 in_sync=2 in_sync=3}
     do: do n6 send - D$attempt
     within_ms: 20000
     readings:
       - {as: lost, measure: forgotten}
       - {as: resent, measure: "count event='kafka.Record node=n$next'"}
     tell:
-      - {of: outcome, at: controller, if: "{attempt} > 1", say: "Brokers 1 and 2 swap roles in every attempt."}
       - {of: outcome, at: produce, if: "{resent} > 0", say: "The record survives. The old leader never acknowledged it, so the producer resent its copy."}
       - {of: outcome, if: "{lost} > 0", say: "The record is lost, because neither the new leader nor the producer has it."}
       - {of: outcome, at: lost, if: "{lost} > 0", say: "When the old leader returns, it will truncate its log to match."}
@@ -285,6 +285,7 @@ controls:
   - {kind: pace, title: Speed, min: 0.05, max: 2, step: 0.05, log_scale: true}
 
 by_hand:
+  revision: 5
   puzzles:
     - {name: replicate, title: Replicate a record}
     - {name: lose, title: Lose an acknowledged record}

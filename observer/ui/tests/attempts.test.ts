@@ -9,11 +9,9 @@ const labs = JSON.parse(
     execFileSync(join(process.env.ORRERY_BIN ?? '', 'orrery'), ['labs', '--json'], { encoding: 'utf8' }),
 ) as { name: string; hands_on: { values: string[] } }[];
 
-// The reader's merges add up by design, and the brokers swap roles in every attempt. Both steps say so.
-const cumulative = ['eventual-consistency', 'producer-acks'];
 // Playing every lab twice takes too long for the extended suite. Run this file by name to test them all.
 const isTested = (lab: string): boolean =>
-    process.env.ORRERY_SUITE === 'extended' ? ['raft', 'quorum', 'cap'].includes(lab) : !cumulative.includes(lab);
+    process.env.ORRERY_SUITE !== 'extended' || ['raft', 'quorum', 'cap'].includes(lab);
 
 /** Returns the labels of each frame. Times and offsets grow with every attempt, so their numbers are left out. */
 async function labelsFromLastAttempt(lab: string, attempts: string[]): Promise<string[][]> {

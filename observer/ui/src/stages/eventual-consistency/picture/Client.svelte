@@ -10,7 +10,7 @@
         side: 'left' | 'right';
         name: string;
         card: 0 | 1; // The index in `layout.cards` of the replica that the client uses.
-        reply: Note | undefined;
+        reply: (Note & { at: number }) | undefined;
     }
 
     let { layout, side, name, card, reply }: Props = $props();
@@ -37,5 +37,12 @@
 <rect class="client" x={center.x - size.width / 2} y={center.y - size.height / 2} {...size} rx={font * 1.1} />
 <text class="strong" x={center.x} y={center.y + font * 0.35} text-anchor="middle">{name}</text>
 {#if reply}
-    <Message {...link} progress={1} label={reply.text} color={colors[reply.tone]} fontSize={font} />
+    <Message
+        {...link}
+        progress={1}
+        label={reply.text}
+        color={colors[reply.tone]}
+        fontSize={font}
+        arrivedNs={reply.at}
+    />
 {/if}

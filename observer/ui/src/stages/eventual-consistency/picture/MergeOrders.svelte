@@ -3,7 +3,7 @@
     import { isNarrow } from '../../shared/geometry';
     import type { Eventual } from '../eventual';
     import Columns from './Columns.svelte';
-    import { countsPerReplica, keys } from './labels';
+    import { countsPerReplica, keyOf } from './labels';
 
     interface Props {
         state: Eventual;
@@ -21,7 +21,7 @@
 
     let { state: s, width, height, font, repeat, nameOf }: Props = $props();
 
-    const key = keys.counter;
+    const key = $derived(keyOf(s, 'counter'));
 
     const ownCounts = (node: number): number[] => countsPerReplica(s, s.afterOwnWrite[node]?.[key]?.entries);
 

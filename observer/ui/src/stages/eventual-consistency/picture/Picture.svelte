@@ -39,6 +39,7 @@
         countsPerReplica,
         currentKey,
         decisiveMessages,
+        keyOf,
         keys,
         clientReply,
         overwrittenNote,
@@ -71,7 +72,7 @@
     const view = $derived(
         (Object.keys(keys) as View[]).find((name) => show.has(name) || keys[name] === sandbox?.dials.key) ?? 'counter',
     );
-    const key = $derived(keys[view]);
+    const key = $derived(keyOf(s, view));
     const isStrong = $derived(view === 'majority' || view === 'coordinated');
     const nodes = $derived((isStrong ? s.majority.members : s.members).slice(0, 3));
     const [first = 0, second = 0] = $derived(nodes);
@@ -85,7 +86,7 @@
     );
     const rules = $derived([
         { name: 'Last write wins', key: keys.register },
-        ...(view === 'counter' ? [{ name: 'G-counter', key: keys.counter }] : []),
+        ...(view === 'counter' ? [{ name: 'G-counter', key: keyOf(s, 'counter') }] : []),
     ]);
     // Reserve room for the count of likes in every scene of the main walkthrough, so that the replicas never move.
     const layout = $derived(

@@ -31,7 +31,7 @@
 
     let { state: s, view, node, box, font, noteAbove, timestamps, sinceNs, latest, merged, nameOf }: Props = $props();
 
-    const copy = $derived(s.states[node]?.[keys[view]]);
+    const copy = $derived(s.states[node]?.[keyOf(s, view)]);
     const { value, unit } = $derived(displayedValue(s, view, node));
     const fault = $derived(processLabel(s.processes[node]));
     const note = $derived.by(() => {
@@ -77,7 +77,7 @@
     <rect class="stamp" class:latest {...row} rx="4" />
     <text class="strong" x={middle} y={row.y + row.height / 2 + font * 0.35} text-anchor="middle">
         {view === 'register' ? 'written at' : 't ='}
-        {timestampLabel(s, keys[view], copy.entries[0])}
+        {timestampLabel(s, keyOf(s, view), copy.entries[0])}
     </text>
 {/if}
 {#if note}

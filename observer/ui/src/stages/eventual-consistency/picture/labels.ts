@@ -6,7 +6,7 @@ import { roundDuration } from '../../shared/labels';
 import { isCut } from '../../shared/links';
 import { haveSameState, readValue } from '../state-grid';
 import type { Entry } from '../key-state';
-import type { Eventual, Flight } from '../eventual';
+import type { ClientResponse, Eventual, Flight } from '../eventual';
 
 export type View = 'register' | 'counter' | 'tickets' | 'title' | 'set' | 'majority' | 'coordinated';
 
@@ -19,6 +19,10 @@ export const keys: Record<View, string> = {
     majority: 'seat',
     coordinated: 'sold',
 };
+
+/** A merge cannot be undone, so the hands-on step repeats the counter's likes on a new key after every attempt. */
+export const keyOf = (s: Eventual, view: View): string =>
+    (view === 'counter' && Object.keys(s.confirmed).findLast((key) => key.startsWith('likes-again-'))) || keys[view];
 
 export interface Note {
     text: string;
@@ -74,8 +78,8 @@ export function stateLabel(s: Eventual, key: string, node: number, nameOf: (node
 }
 
 export function displayedValue(s: Eventual, view: View, node: number): { value: string; unit: string } {
-    const value = readValue(s, keys[view], node, Kind.COUNTER);
-    const isEmpty = !s.states[node]?.[keys[view]]?.value;
+    const value = readValue(s, keyOf(s, view), node, Kind.COUNTER);
+    const isEmpty = !s.states[node]?.[keyOf(s, view)]?.value;
     if (view === 'title') return { value: isEmpty ? '–' : value, unit: '' };
     if (view === 'set') return { value: `{${isEmpty ? '' : value}}`, unit: '' };
     // Show an isolated replica of the strongly consistent store as unavailable, because it cannot reach a majority.
@@ -143,15 +147,19 @@ export function overwrittenNote(s: Eventual, node: number, fromNs: number, withT
 
 /** Describes how the last message that a replica received changed its count of likes. */
 export function mergeNote(s: Eventual, node: number): Note {
-    const before = s.deliveries[node]?.before[keys.counter]?.value ?? 0;
-    const gained = Number(readValue(s, keys.counter, node)) - Number(before);
+    const before = s.deliveries[node]?.before[keyOf(s, 'counter')]?.value ?? 0;
+    const gained = Number(readValue(s, keyOf(s, 'counter'), node)) - Number(before);
     return gained > 0 ? { text: `learned of ${many(gained, 'like')}`, tone: 'good' } : { text: 'no change', tone: '' };
 }
 
 /** The last reply that a replica gave to the client drawn beside it. */
-export function clientReply(s: Eventual, view: View, node: number): Note | undefined {
-    const response = s.responses[node]?.key === keys[view] ? s.responses[node] : undefined;
-    if (!response) return undefined;
+export function clientReply(s: Eventual, view: View, node: number): (Note & { at: number }) | undefined {
+    const response = s.responses[node]?.key === keyOf(s, view) ? s.responses[node] : undefined;
+    const note = response && replyNote(response, view);
+    return note && { ...note, at: response.at };
+}
+
+function replyNote(response: ClientResponse, view: View): Note | undefined {
     if (response.kind === 'refuses') return { text: 'error', tone: 'bad' };
     if (response.kind === 'condition failed') return { text: 'sold out', tone: '' };
     if (view === 'register') {
@@ -166,7 +174,7 @@ export function clientReply(s: Eventual, view: View, node: number): Note | undef
 
 /** Returns a note that summarizes the client requests that a replica has served. */
 export function replicaNote(s: Eventual, view: View, node: number): Note | undefined {
-    const key = keys[view];
+    const key = keyOf(s, view);
     const copy = s.states[node]?.[key];
     const response = s.responses[node]?.key === key ? s.responses[node] : undefined;
     switch (view) {

@@ -29,7 +29,11 @@
     {@const label = { x: x + (isRequest ? 9 : -9), y: (followerY + leaderY) / 2 - (small ? 3 : 7) }}
     {@const progress = travelProgress(sent, arrived, at)}
     {#if sent < at && progress > 0.1}
-        <g data-subject={isRequest ? 'request' : 'response'} text-anchor={isRequest ? 'start' : 'end'}>
+        <g
+            data-subject={isRequest ? 'request' : 'response'}
+            data-arrived={arrived}
+            text-anchor={isRequest ? 'start' : 'end'}
+        >
             <Wire points={isRequest ? points : points.toReversed()} {progress} {color} />
             <text {...label} style:fill={color} font-weight="500">{name}</text>
             <text {...label} dy="1.15em">{meaning}</text>

@@ -359,7 +359,7 @@
             {cargo}
             label={dropped ? `${cargo} dropped` : small ? `↓ ${produceLabel}` : produceLabel}
             subject="produce"
-            arrivedNs={replication && write.acknowledged}
+            arrivedNs={write.acknowledged}
             color={dropped ? 'var(--fault)' : undefined}
             labelAt={labels.produce}
             fontSize={small ? 12 : 13}

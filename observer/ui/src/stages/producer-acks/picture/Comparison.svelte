@@ -36,10 +36,8 @@
             const lost = lostRecords(s)
                 .filter((c) => c.acks === setting.acks)
                 .map((c) => c.value);
-            let { fault } = setting;
-            // Each attempt in the hands-on scene sends one record with acks=1 and crashes the leader.
-            if (setting.acks === 1 && lost.length !== 1)
-                fault = lost.length > 1 ? 'in crashes' : 'thanks to lucky timing';
+            // The hands-on scene sends one record with acks=1 and crashes the leader.
+            const fault = setting.acks === 1 && lost.length === 0 ? 'thanks to lucky timing' : setting.fault;
             return [
                 {
                     ...setting,

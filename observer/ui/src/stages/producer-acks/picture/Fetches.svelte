@@ -38,6 +38,7 @@
             <Wire
                 points={fetchRequestPath(layout, leader, box)}
                 progress={travelProgress(request.sent, request.received, at)}
+                arrivedNs={request.received}
                 label={small ? '' : isNext ? 'next Fetch' : 'Fetch request'}
                 labelAt={{ x: edge + 62, y: middle + side * 31 }}
             />
@@ -46,6 +47,7 @@
             <Wire
                 points={fetchResponsePath(layout, leader, box)}
                 progress={travelProgress(sent, appended, at)}
+                arrivedNs={appended}
                 color="var(--k-data)"
                 cargo={small || travelProgress(sent, appended, at) < 0.1 ? '' : cargo}
                 label={small || (appended ?? Infinity) > at ? '' : `response: ${cargo}`}
