@@ -15,9 +15,9 @@
         fontSize?: number;
         labelAt?: number; // The label follows the arrowhead up to this fraction of the distance.
         subject?: string | undefined; // The names by which captions refer to the message.
-        arrivedNs?: number | undefined; // The message fades once the captions move past this time, or `sent.ended`.
+        arrivedNs?: number | undefined; // The message fades once the captions move past this time, or the one in `sent`.
         route?: string | undefined; // For screen readers, such as "from Bob to the coordinator".
-        sent?: Route & { label?: string; ended?: number }; // The message's send event, and its label if that is drawn elsewhere.
+        sent?: Route & { label?: string; ended?: number; arrived?: number }; // The message's send event, and its label if that is drawn elsewhere.
     }
 
     let {
@@ -57,7 +57,7 @@
     data-message={label || (sent?.label ?? '')}
     data-send={sent && sendMark(sent)}
     data-subject={subject}
-    data-arrived={arrivedNs ?? sent?.ended}
+    data-arrived={arrivedNs ?? sent?.ended ?? sent?.arrived}
     data-description={route && `Message ${route}`}
 >
     <path class="trail" class:dashed d={`M${from.x} ${from.y}L${tip.x} ${tip.y}`} />

@@ -114,5 +114,9 @@
             { x: worker.x - 1, y: middle },
         ]}
     />
-    {#if send}<Wire points={output} progress={travelProgress(send.sentAt, send.arrivedAt, at)} />{/if}
+    {#if send}<Wire
+            points={output}
+            progress={travelProgress(send.sentAt, send.arrivedAt, at)}
+            arrivedNs={send.arrivedAt}
+        />{/if}
 {/if}

@@ -106,6 +106,7 @@
                       {
                           ...way,
                           repaired: delivery.repaired,
+                          arrived: delivery.at,
                           route: { send: delivery.send ?? 0, from: delivery.from, to: Number(node) },
                       },
                   ]
@@ -372,8 +373,12 @@
             {#each drops as way, i (i)}<path class="drop" d="{way.path}M{way.x - 3} {way.y - 3}l6 6m0 -6l-6 6" />{/each}
             {#each comparisons as way, i (i)}<path class="comparison" d={way.path} />{/each}
             {#each deliveries as way, i (i)}
-                <g class="delivery" data-message="update" data-send={sendMark(way.route)} class:repaired={way.repaired}
-                    ><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
+                <g
+                    class="delivery"
+                    data-message="update"
+                    data-send={sendMark(way.route)}
+                    data-arrived={way.arrived}
+                    class:repaired={way.repaired}><path d={way.path} />{@render head(way, way.repaired ? 1 : 0.7)}</g
                 >
             {/each}
             {#each messages as way, i (i)}
@@ -381,6 +386,7 @@
                     class="message"
                     data-message="update"
                     data-send={sendMark(way.packet)}
+                    data-arrived={way.packet.arrived}
                     class:duplicate={way.duplicate}
                     class:named={way.isNamed}
                     class:lost={way.lost}

@@ -145,6 +145,7 @@
                 data-subject="messages"
                 data-message={text}
                 data-send={sendMark(arrow)}
+                data-arrived={arrow.arrived}
             >
                 <path class="route" d={path} />
                 <path class="traveled" d={path} pathLength="1" stroke-dasharray="{share} 2" />

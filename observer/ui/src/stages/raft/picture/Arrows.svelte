@@ -53,6 +53,7 @@
         class:surplus={arrow.surplus}
         data-message={arrow.label}
         data-send={sendMark(arrow)}
+        data-arrived={arrow.arrived}
     >
         {#if arrow.kind === 'heartbeat'}
             <circle cx={head.x} cy={head.y} r={small ? 3 : 7} />

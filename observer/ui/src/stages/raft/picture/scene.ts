@@ -115,6 +115,7 @@ export function electionTimerProgress(m: Member, at: number, lingers = true): nu
 
 export interface Arrow extends Route {
     share: number; // how far the message has traveled, from 0 to 1
+    arrived: number; // when it was received, or 0
     kind: 'heartbeat' | 'entry' | 'ack' | 'request' | 'granted' | 'refused';
     label: string;
     token: string; // the write that the message carries
@@ -154,6 +155,7 @@ function arrowOf(s: Raft, f: Flight, at: number): Arrow {
         from: f.from,
         to: f.to,
         share: flightProgress(s, f, at),
+        arrived: f.arrived,
         token: f.write,
         ...describeMessage(f),
     };
