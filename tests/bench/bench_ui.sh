@@ -5,6 +5,7 @@
 # a click, a frame and Undo in the puzzles (ui_by_hand.mjs); Continue and the home page (path.mjs);
 # and what its timeline costs with a hundred to ten million events recorded: to open,
 # in memory, and to look at (ui_recorded.mjs, on recordings of a simulated cluster).
+# ORRERY_BENCH_UI=controls measures only how soon a moved control changes the picture (ui_controls.mjs).
 set -euo pipefail
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
@@ -17,6 +18,10 @@ record() {
     [ -s "$folder/$1.orr" ] || { cat "$folder/$1.log" >&2; exit 1; }
 }
 
+case ${ORRERY_BENCH_UI-} in
+controls) node "$ORRERY_ROOT/tests/bench/ui_controls.mjs" installed; exit ;;
+?*) echo "ORRERY_BENCH_UI must be 'controls' or empty, not '$ORRERY_BENCH_UI'" >&2; exit 2 ;;
+esac
 if [ -n "${ORRERY_BENCH_QUICK-}" ]; then
     : "${ORRERY_BENCH_UI_SIZES:=1e4}"
     export ORRERY_BENCH_UI_SECONDS=${ORRERY_BENCH_UI_SECONDS:-5}
@@ -27,6 +32,7 @@ node "$ORRERY_ROOT/tests/bench/ui_sandboxes.mjs"
 [ -n "${ORRERY_BENCH_QUICK-}" ] || node "$ORRERY_ROOT/tests/bench/ui_walks.mjs"
 read -ra labs <<<"${ORRERY_BENCH_LABS:-${ORRERY_BENCH_QUICK:+rate-limiting}}"
 node "$ORRERY_ROOT/tests/bench/ui_hands_on.mjs" "${labs[@]}"
+ORRERY_BENCH_LABS="${labs[*]}" node "$ORRERY_ROOT/tests/bench/ui_controls.mjs" installed
 node "$ORRERY_ROOT/tests/bench/ui_lab_sandboxes.mjs" "${labs[@]}"
 node "$ORRERY_ROOT/tests/bench/ui_by_hand.mjs" "${labs[@]}"
 ORRERY_BENCH_LABS="${labs[*]}" node "$ORRERY_ROOT/tests/bench/path.mjs" installed

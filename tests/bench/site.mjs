@@ -36,6 +36,18 @@ async function visit() {
     say('its walk begins after, median of five', quantile(visits.map(one => one.ms), 0.5), 'ms', 2000);
 }
 
+/** The attention lab's experiments need a trained model, so they are the slowest to open. */
+async function attention() {
+    const usable = '.liveview:not(:has(.attempt-progress .waiting)) .picture-frame > svg';
+    const times = [];
+    for (let i = 0; i < 5; i++)
+        times.push(await withFreshPage(async (page, served) => {
+            await page.goto(`${served.address}#/lab/attention/chapter/sandbox`, { waitUntil: 'commit' });
+            return (await page.waitForFunction(selector => document.querySelector(selector) && performance.now(), usable)).jsonValue();
+        }));
+    say('the attention experiment opens on a first visit, median of five', quantile(times, 0.5), 'ms', 2000);
+}
+
 /** These measure CPU time, so other load on the machine does not count. */
 const threadCpuMs = () => parseInt(readFileSync('/proc/thread-self/schedstat', 'utf8'), 10) / 1e6;
 const childrenCpuMs = () => readFileSync('/proc/self/stat', 'utf8').replace(/^.*\) /s, '').split(' ').slice(13, 15).reduce((sum, ticks) => sum + 10 * ticks, 0);
@@ -206,9 +218,9 @@ async function model() {
     }).finally(observer.stop);
 }
 
-const path = () => execFileSync(process.execPath, [join(root, 'tests/bench/path.mjs'), 'site'], { stdio: 'inherit' });
+const script = name => () => execFileSync(process.execPath, [join(root, 'tests/bench', name), 'site'], { stdio: 'inherit' });
 
-const parts = { visit, path, speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
+const parts = { visit, attention, controls: script('ui_controls.mjs'), path: script('path.mjs'), speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

@@ -1,9 +1,8 @@
 // The time from a reader's action in each lab's hands-on step until its sentences and final picture are on the screen,
 // beside the time that the cluster needed for the same attempt. The labs run on real processes. Arguments select labs.
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
+import { handsOnStep, say, sayLoad, startBrowser, startObserver } from './ui_observer.mjs';
 
 const readingMs = 2000; // The reader looks at the goal or the last result for this long before acting.
 const orrery = (...words) => execFileSync(join(process.env.ORRERY_BIN, 'orrery'), words, { encoding: 'utf8' });
@@ -29,10 +28,8 @@ async function attempt({ value, index }) {
 }
 
 async function measure(browser, address, { name, hands_on: { values } }) {
-    const source = readFileSync(join(process.env.ORRERY_ROOT, 'labs', name, 'lab.yaml'), 'utf8');
-    const step = source.slice(source.indexOf('\nbeats:'), source.indexOf('hands_on:')).match(/^ {2}- /gm).length;
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.goto(`${address}&/lab/${name}?step=${step}`);
+    await page.goto(`${address}&/lab/${name}?step=${handsOnStep(name)}`);
     await page.locator('.say[data-phase=choosing]').waitFor({ timeout: 120_000 });
     const hasButtons = (await page.locator('.hands-on input').count()) === 0;
     for (const index of hasButtons ? values.keys() : [0, values.length >> 1, values.length - 1]) {

@@ -27,6 +27,12 @@ export function sayLoad(when) {
     say(`${when}, load of the machine`, loadavg()[0], 'processes');
 }
 
+/** Returns the number of a walkthrough's hands-on step, counting from 1. */
+export function handsOnStep(lab) {
+    const source = readFileSync(join(process.env.ORRERY_ROOT, 'labs', lab, 'lab.yaml'), 'utf8');
+    return source.slice(source.indexOf('\nbeats:'), source.indexOf('hands_on:')).match(/^ {2}- /gm).length;
+}
+
 export function quantile(values, share) {
     const sorted = [...values].sort((a, b) => a - b);
     return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? NaN;
