@@ -5,7 +5,7 @@
     import Columns from './Columns.svelte';
     import {
         countsPerReplica,
-        keys,
+        keyOf,
         mergeNote,
         overwrittenNote,
         replicaNote,
