@@ -1,21 +1,19 @@
-<!-- Dims the picture that shares its parent element, except for the current caption's subject. It also fades earlier
-     messages. -->
+<!-- Outlines the current caption's subject in the picture that shares its parent element, and fades earlier messages. -->
 <script lang="ts">
     import Numeral from './Numeral.svelte';
     import type { Bead } from './picture';
     import { isHidden } from './picture-reading';
-    import { outlineShapes, placeNumber, subjectMarks, veilPath, type Bounds, type NumberPlace } from './subjects';
+    import { outlineShapes, placeNumber, subjectMarks, type Bounds, type NumberPlace } from './subjects';
 
     interface Props {
         bead: Bead | undefined;
         fadedUntilNs: number;
-        dims: boolean; // If false, only the caption's number points at the subject.
         onbead: (n: number) => void;
     }
-    let { bead, fadedUntilNs, dims, onbead }: Props = $props();
+    let { bead, fadedUntilNs, onbead }: Props = $props();
 
     let layer = $state<HTMLElement>();
-    let veil = $state(''); // It outlives its caption, so that it can fade out.
+    let outlines = $state.raw<Bounds[]>([]);
     let place = $state.raw<NumberPlace>();
     let placedFor = '';
 
@@ -48,8 +46,7 @@
         const obstacles = (boxes.length > 0 ? obstacleKinds : [])
             .flatMap((kind) => [...frame.querySelectorAll(kind)])
             .filter((shape) => !shape.closest('.bead, .caption-subject'));
-        place = placeNumber(boxes, obstacles.map(measure), width, height);
-        if (place) veil = veilPath(boxes, width, height);
+        [outlines, place] = [boxes, placeNumber(boxes, obstacles.map(measure), width, height)];
     }
 
     function update(frame: Element): void {
@@ -81,9 +78,13 @@
 </script>
 
 <div class="caption-subject" class:found={place} aria-hidden="true" bind:this={layer}>
-    <svg class="veil" class:lowered={dims && bead?.at && place} width="100%" height="100%"><path d={veil} /></svg>
     {#if bead && place}
-        <svg width="100%" height="100%"><Numeral {...place} {bead} {onbead} /></svg>
+        <svg width="100%" height="100%">
+            {#each outlines as { left, top, right, bottom }, i (i)}
+                <rect x={left} y={top} width={right - left} height={bottom - top} rx="8" />
+            {/each}
+            <Numeral {...place} {bead} {onbead} />
+        </svg>
     {/if}
 </div>
 
@@ -94,25 +95,9 @@
         z-index: 1;
         pointer-events: none;
     }
-    svg {
-        position: absolute;
-        inset: 0;
-    }
-    .veil {
-        opacity: 0;
-        will-change: opacity;
-    }
-    /* A caption that names no subject may be about much more than its event's node, so it dims nothing. */
-    .lowered {
-        opacity: 0.4;
-    }
-    path {
-        fill: var(--bg-1);
-        filter: blur(5px);
-    }
-    @media (prefers-reduced-motion: no-preference) {
-        .veil {
-            transition: opacity 0.25s;
-        }
+    rect {
+        fill: none;
+        stroke: var(--brass-g);
+        stroke-width: 2;
     }
 </style>

@@ -1,4 +1,4 @@
-// Decides which shapes a caption is about, which areas stay bright, and which replies belong to earlier captions.
+// Decides which shapes a caption is about, where their outlines go, and which replies belong to earlier captions.
 import type { Shown } from '../wire/gen/lab_pb';
 import type { Bead } from './picture';
 
@@ -53,23 +53,6 @@ export function outlineShapes(shapes: readonly Bounds[], width: number, height: 
         }))
         .filter(({ left, top, right, bottom }) => left < right && top < bottom)
         .reduce<Bounds[]>(addOutline, []);
-}
-
-/** Returns a path that covers the picture, with a hole for each outline. The holes are larger than the outlines, because
- * their edges are blurred. */
-export function veilPath(outlines: readonly Bounds[], width: number, height: number): string {
-    const margin = 8;
-    const holes = outlines
-        .map(({ left, top, right, bottom }) => ({
-            left: left - margin,
-            top: top - margin,
-            right: right + margin,
-            bottom: bottom + margin,
-        }))
-        .reduce<Bounds[]>(addOutline, [])
-        .map(({ left, top, right, bottom }) => `M${left} ${top}V${bottom}H${right}V${top}Z`);
-    // The holes run counterclockwise, which cuts them out of the clockwise cover.
-    return `M${-2 * margin} ${-2 * margin}H${width + 2 * margin}V${height + 2 * margin}H${-2 * margin}Z${holes.join('')}`;
 }
 
 function placesAround({ left, top, right, bottom }: Bounds): NumberPlace[] {
