@@ -91,31 +91,13 @@ export function replicaRecords(s: Acks, node: number): RowRecord[] {
     ];
 }
 
-/** A log cannot be reset. The hands-on step's attempts send D1, D2 and so on, and leaving out all but the latest gives
- * each attempt, and each later step, the same picture to start from. The remaining records close the gap. */
-export function withoutEarlierAttempts(s: Acks, last: Acks): Acks {
-    const attempts = last.produced.map(({ value }) => value).filter((value) => /^D\d+$/.test(value));
-    const isEarlier = ({ value }: { value: string }): boolean => attempts.slice(0, -1).includes(value);
-    const [p] = s.partitions;
-    if (!p || attempts.length < 2) return s;
-    const entries = Object.values(p.replicas).flatMap((replica) => replica.entries);
-    const gaps = [...new Set(entries.filter(isEarlier).map(({ offset }) => offset))];
-    const closed = (offset: number): number => offset - gaps.filter((gap) => gap < offset).length;
-    const kept = <T extends { offset: number; value: string }>(all: readonly T[]): T[] =>
-        all.filter((entry) => !isEarlier(entry)).map((entry) => ({ ...entry, offset: closed(entry.offset) }));
-    const replicas = Object.fromEntries(
-        Object.entries(p.replicas).map(([node, one]) => [
-            node,
-            { ...one, entries: kept(one.entries), end: closed(one.end) },
-        ]),
-    );
-    const responses = p.responses.map((one) => ({ ...one, offset: closed(one.offset), end: closed(one.end) }));
-    return {
-        ...s,
-        produced: s.produced.filter((record) => !isEarlier(record)),
-        partitions: [{ ...p, replicas, responses, truncated: kept(p.truncated) }],
-    };
-}
+/** Returns the values that the hands-on step's attempts have sent (D1, D2 and so on), except the latest. A log cannot be
+ * reset, so leaving these out is what gives each attempt, and each later step, the same picture to start from. */
+export const earlierAttempts = (s: Acks): string[] =>
+    s.produced
+        .map(({ value }) => value)
+        .filter((value) => /^D\d+$/.test(value))
+        .slice(0, -1);
 
 export function producerStatus(s: Acks, record: ProducedRecord): { text: string; tone: string; kept: boolean } {
     const rejection = s.rejections.findLast((one) => one.ns >= record.ns && one.name === 'NOT_ENOUGH_REPLICAS');

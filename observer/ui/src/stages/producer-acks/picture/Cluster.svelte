@@ -7,7 +7,7 @@
     import { travelProgress, type Rect, type MarkerPositions } from '../../kafka/diagram/shapes';
     import Wire from '../../kafka/diagram/Wire.svelte';
     import type { Frame } from '../../kafka/partition/frame';
-    import { recordCenter, layoutRow, type Pointer } from '../../kafka/partition/layout';
+    import { recordCenter, layoutRow, type Pointer, type RowRecord } from '../../kafka/partition/layout';
     import PartitionRow from '../../kafka/partition/PartitionRow.svelte';
     import RecordBox from '../../kafka/partition/RecordBox.svelte';
     import { connection } from '../../kafka/sandbox';
@@ -15,7 +15,14 @@
     import { clamp, textWidth } from '../../shared/geometry';
     import { describeDelays, type Acks } from '../acks';
     import { callsFrom } from '../calls';
-    import { latestBurst, replicaRecords, replicaNodes, producerStatus, reconstructWriteTiming } from '../writes';
+    import {
+        earlierAttempts,
+        latestBurst,
+        replicaRecords,
+        replicaNodes,
+        producerStatus,
+        reconstructWriteTiming,
+    } from '../writes';
     import Fetches from './Fetches.svelte';
     import { produceRequestPath, layoutCluster, isrOutlines, type Layout } from './layout';
 
@@ -80,6 +87,13 @@
             ? logEnd - 1
             : undefined,
     );
+    const hidden = $derived(cluster ? [] : earlierAttempts(last));
+    const hiddenOffsets = $derived(
+        replicaRecords(s, nodes[0] ?? 0)
+            .filter(({ value, state }) => hidden.includes(value) && state !== 'aborted')
+            .map(({ offset }) => offset),
+    );
+    const slotOf = (offset: number): number => offset - hiddenOffsets.filter((gap) => gap < offset).length;
     const brokers = $derived(
         layout.brokers.map((box, i) => {
             const node = nodes[i] ?? 0;
@@ -100,8 +114,9 @@
             const height = clamp(18, box.height - above - below - 14, 70);
             const row = layoutRow(
                 replicaRecords(s, node)
-                    .filter((one) => one.offset >= start)
-                    .map((one) => (one.offset === stranded ? { ...one, state: 'lost' } : one)),
+                    .filter((one) => one.offset >= start && !hidden.includes(one.value))
+                    .map((one): RowRecord => (one.offset === stranded ? { ...one, state: 'lost' } : one))
+                    .map((one) => ({ ...one, offset: slotOf(one.offset) })),
                 {
                     x: box.x + layout.labelWidth,
                     y: box.y + above + (box.height - height - above - below) / 2 + 2,
@@ -109,7 +124,7 @@
                     height,
                     start,
                     older: start > 0,
-                    end: Math.max(start + 5, logEnd),
+                    end: Math.max(start + 5, slotOf(logEnd)),
                     maxPitch: 96,
                     pointers,
                     offsets,

@@ -7,7 +7,7 @@
     import Wire from '../../kafka/diagram/Wire.svelte';
     import type { Frame } from '../../kafka/partition/frame';
     import { describeDelays, type Acks } from '../acks';
-    import { lostRecords, reconstructWriteTiming } from '../writes';
+    import { earlierAttempts, lostRecords, reconstructWriteTiming } from '../writes';
 
     interface Props {
         state: Acks;
@@ -34,7 +34,7 @@
             // follower's next Fetch request, which does not depend on the acks setting.
             const copied = appended - sent + Math.max(0, ...fetches.map((fetch) => (fetch.appended ?? 0) - fetch.sent));
             const lost = lostRecords(s)
-                .filter((c) => c.acks === setting.acks)
+                .filter((c) => c.acks === setting.acks && !earlierAttempts(s).includes(c.value))
                 .map((c) => c.value);
             // The hands-on scene sends one record with acks=1 and crashes the leader.
             const fault = setting.acks === 1 && lost.length === 0 ? 'thanks to lucky timing' : setting.fault;

@@ -28,12 +28,11 @@
     import { canvasFrame } from '../../kafka/diagram/shapes';
     import { latestAttemptStart } from '../../kafka/sandbox';
     import type { Acks } from '../acks';
-    import { withoutEarlierAttempts } from '../writes';
     import Cluster from './Cluster.svelte';
     import Comparison from './Comparison.svelte';
 
     let {
-        state: whole,
+        state,
         end,
         at,
         width,
@@ -48,9 +47,6 @@
         nameOf,
         onbead,
     }: PictureProps<Acks> = $props();
-    const wholeAtEnd = $derived(end?.()?.state ?? whole);
-    const shown = (s: Acks): Acks => (cluster || sandbox ? s : withoutEarlierAttempts(s, wholeAtEnd));
-    const [state, last] = $derived([shown(whole), shown(wholeAtEnd)]);
     const frame = $derived(canvasFrame(width, height));
     // Freeze the picture at the crash during a prediction question, because the cluster's recovery would reveal the
     // answer.
@@ -74,8 +70,7 @@
         {onbead}
     />
 {:else if crash}
-    {@const frozen = shown(crash.state)}
-    <Cluster state={frozen} last={frozen} at={crash.at} {frame} {show} {beads} {onbead} />
+    <Cluster state={crash.state} last={crash.state} at={crash.at} {frame} {show} {beads} {onbead} />
 {:else}
-    <Cluster {state} {last} {at} nameOf={cluster && nameOf} {frame} {show} {beads} {onbead} />
+    <Cluster {state} last={end?.()?.state ?? state} {at} nameOf={cluster && nameOf} {frame} {show} {beads} {onbead} />
 {/if}
