@@ -90,7 +90,7 @@
     const hidden = $derived(cluster ? [] : earlierAttempts(last));
     const hiddenOffsets = $derived(
         replicaRecords(s, nodes[0] ?? 0)
-            .filter(({ value, state }) => hidden.includes(value) && state !== 'aborted')
+            .filter(({ value = '', state }) => hidden.includes(value) && state !== 'aborted')
             .map(({ offset }) => offset),
     );
     const slotOf = (offset: number): number => offset - hiddenOffsets.filter((gap) => gap < offset).length;
@@ -114,7 +114,7 @@
             const height = clamp(18, box.height - above - below - 14, 70);
             const row = layoutRow(
                 replicaRecords(s, node)
-                    .filter((one) => one.offset >= start && !hidden.includes(one.value))
+                    .filter((one) => one.offset >= start && !hidden.includes(one.value ?? ''))
                     .map((one): RowRecord => (one.offset === stranded ? { ...one, state: 'lost' } : one))
                     .map((one) => ({ ...one, offset: slotOf(one.offset) })),
                 {
