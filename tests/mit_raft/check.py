@@ -99,7 +99,10 @@ def strict_mode_fails_and_the_failure_can_be_replayed():
 
 
 def a_warning_adds_seeds():
-    output = orrery(f"try mit-raft-log --scenario reordering --for 1s --faults none -- {lay_out(2020)}", 0, variants="bug-clears-vote")
+    raft = lay_out(2020)
+    # The course's tester also accepts this signature.
+    edit(raft / "raft.go", r"func \(rf \*Raft\) Start\(command interface\{\}", "type Command interface{}; func (rf *Raft) Start(command Command")
+    output = orrery(f"try mit-raft-log --scenario reordering --for 1s --faults none -- {raft}", 0, variants="bug-clears-vote")
     expect("{cleared vote} cleared the vote.*20 more seeds.* 26 seeds, 0 failed", output)
     assert output.count("Warning:") == 1, output
 

@@ -147,16 +147,18 @@ func Run(description Lab) {
 	}
 }
 
-// The part of the lab's interface that all editions have.
-type raftServer interface {
-	GetState() (int, bool)
-	Start(command any) (int, int, bool)
-}
+type raftServer interface{ GetState() (int, bool) }
 
 var (
-	raft    raftServer
-	started = make(chan struct{}) // Closed when Make has returned.
+	raft        raftServer
+	startMethod reflect.Value         // A solution may give the command's type a name of its own.
+	started     = make(chan struct{}) // Closed when Make has returned.
 )
+
+func hasSignatureOfStart(method reflect.Type) bool {
+	return method.NumIn() == 1 && reflect.TypeOf(0).AssignableTo(method.In(0)) &&
+		method.NumOut() == 3 && method.Out(2).Kind() == reflect.Bool
+}
 
 func startServer(records []record, greeting message) {
 	makeRaft := reflect.ValueOf(lab.Make)
@@ -180,8 +182,9 @@ func startServer(records []record, greeting message) {
 	}
 	mustReturn("Make", func() {
 		made := makeRaft.Call(arguments)
-		var ok bool
-		if raft, ok = made[0].Interface().(raftServer); !ok {
+		raft, _ = made[0].Interface().(raftServer)
+		if startMethod = made[0].MethodByName("Start"); raft == nil || !startMethod.IsValid() ||
+			!hasSignatureOfStart(startMethod.Type()) {
 			refuse("The result of Make lacks the lab's GetState or Start method.")
 		}
 	})

@@ -4,6 +4,7 @@ package adapter
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 	"time"
 )
@@ -82,7 +83,10 @@ func pollState() {
 }
 
 func start(command int) (index, term int, leads bool) {
-	mustReturn("Start", func() { index, term, leads = raft.Start(command) })
+	mustReturn("Start", func() {
+		results := startMethod.Call([]reflect.Value{reflect.ValueOf(command)})
+		index, term, leads = toNumber(results[0]), toNumber(results[1]), results[2].Bool()
+	})
 	if leads {
 		promisedIndex[command] = index
 	}
