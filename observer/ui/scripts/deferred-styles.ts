@@ -5,7 +5,8 @@ import type { Plugin } from 'vite';
 
 const alwaysDeferred = /\/src\/(stages\/[^/]+\/chapters|design)\/.+\.svelte$/;
 // The size of a first visit matters only on the static site.
-const deferredOnSite = /\/src\/(assignment|design|failure|hand|live|log|source|stages|task|workbench)\/.+\.svelte$/;
+const deferredOnSite =
+    /\/src\/(assignment|design|failure|hand|live|log|pages\/rules|source|stages|task|workbench)\/.+\.svelte$/;
 const styleImport = /import "([^"]+)\?svelte&type=style&lang\.css";/;
 const adoptStyles = `
 import deferredStyles from "$1?svelte&type=style&inline&lang.css";
