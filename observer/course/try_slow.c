@@ -79,8 +79,10 @@ void slow_seed_advance(struct slow_seed *s, nsec simulated)
     struct buf note = {0};
     buf_printf(&note, "Seed %" PRIu64 " has simulated %.1f s in %" PRIu64 " s of real time.",
                s->seed, (double)simulated / 1e9, elapsed_s);
-    if (simulated > s->counted_from)
-        describe_messages(s, (double)(simulated - s->counted_from) / 1e9, &note);
+    /* A few messages in a short time say nothing about a rate. */
+    const double counted_s = (double)(simulated - s->counted_from) / 1e9;
+    if (counted_s >= 1 || (counted_s > 0 && s->messages >= FLOOD_RATE))
+        describe_messages(s, counted_s, &note);
     buf_append(&note, bytes_of("", 1));
     progress_note((const char *)note.base);
     buf_free(&note);

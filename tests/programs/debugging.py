@@ -96,7 +96,8 @@ class Case(unittest.TestCase):
             shutil.copy(ROOT / "starters" / library, ".")
 
     def orrery(self, line, code=0, pattern="", typed=""):
-        done = subprocess.run([ORRERY, *shlex.split(line)], input=typed, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        errors = None if "--json" in line else subprocess.STDOUT  # On a busy machine, stderr has progress notes.
+        done = subprocess.run([ORRERY, *shlex.split(line)], input=typed, stdout=subprocess.PIPE, stderr=errors,
                               text=True, timeout=280, check=False)
         self.assertIn(done.returncode, code if isinstance(code, tuple) else (code,), f"{line}\n{done.stdout}")
         self.assertRegex(done.stdout, f"(?s){pattern}")

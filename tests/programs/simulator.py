@@ -19,8 +19,9 @@ failures = []
 
 
 def expect(what, words, code, pattern=""):
+    errors = None if "--json" in words else subprocess.STDOUT  # On a busy machine, stderr has progress notes.
     done = subprocess.run([orrery, *words], cwd=scratch, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, text=True, timeout=280, check=False)
+                          stderr=errors, text=True, timeout=280, check=False)
     if done.returncode == code and re.search(pattern, done.stdout, re.S):
         print("ok", what, flush=True)
     else:
