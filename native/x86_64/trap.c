@@ -32,6 +32,7 @@ static struct thread *running;
 static uint64_t own_thread_pointer;
 static uint64_t vector_features; /* The parts of the processor's state that a signal frame holds. */
 static mcontext_t *frame;
+__attribute__((used)) static greg_t next_stack_pointer; /* Only assembly code reads it. */
 
 /* Returns the thread that continues after the signal. */
 static struct thread *dispatch(struct thread *t, const siginfo_t *info)
@@ -99,8 +100,7 @@ __attribute__((noinline)) static void switch_thread(const siginfo_t *info, uint6
  * tick of the timer then takes the registers for the thread's own. */
 static _Noreturn void jump_to_thread(const struct registers *r)
 {
-    __attribute__((used)) static greg_t stack_pointer __asm__("next_stack_pointer");
-    stack_pointer = r->general[REG_RSP];
+    next_stack_pointer = r->general[REG_RSP];
     _writefsbase_u64(r->thread_pointer);
     /* The list of names has the order of a gregset_t. */
     __asm__ volatile("xrstor64 (%%rsi)\n"
