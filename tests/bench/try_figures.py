@@ -132,7 +132,7 @@ def native_programs(folder: str) -> Iterator[tuple[str, float, int, list[str]]]:
         "javac": ["Broadcast.java"],
     }
     for tool, name, aim, count, program in (
-        ("cargo", "Rust with threads", 0.5, 150, [f"{sources}/release/threads"]),
+        ("cargo", "Rust with threads", 0.5, 250, [f"{sources}/release/threads"]),
         ("cargo", "Rust with Tokio", 0.2, 60, [f"{sources}/release/tasks"]),
         ("c++", "C++", 0.45, 150, [f"{sources}/cpp"]),
         ("javac", "Java", 0, 8, ["java", "-cp", sources, "Broadcast"]),
