@@ -238,8 +238,9 @@ static void describe_delay_fault(const char *command, struct buf *into)
     else if (!punctual)
         buf_printf(into, "deliver the delayed messages to %.*s", (int)strcspn(nodes, " "), nodes);
     else
-        buf_printf(into, "delay %ld%% of the messages and some duplicates by %ld ms",
+        buf_printf(into, "delay %ld%% of the messages%s by %ld ms",
                    100 - strtol(punctual + strlen("--reorder "), NULL, 10),
+                   strstr(command, "--duplicate") ? " and some duplicates" : "",
                    strtol(strrchr(command, ' '), NULL, 10));
 }
 

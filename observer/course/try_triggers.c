@@ -45,10 +45,10 @@ static void put_rpc(const struct json *body, struct buf *into)
     buf_printf(into, "}\n");
 }
 
-static void put_trigger(const struct replay *r, bool is_mit_raft, struct arena *arena,
+static void put_trigger(const struct replay *r, bool has_adapter, struct arena *arena,
                         struct buf *into)
 {
-    const uint32_t levels = is_mit_raft ? 2 : 1;
+    const uint32_t levels = has_adapter ? 2 : 1;
     const size_t trigger = replay_find_trigger(r);
     const struct program_input *in = &r->steps[trigger].input;
     const struct json *message = in->line.len ? json_parse(arena, in->line, levels, NULL) : NULL;
@@ -57,7 +57,7 @@ static void put_trigger(const struct replay *r, bool is_mit_raft, struct arena *
     if (in->line.len ? !src || !body || is_client(src->text) : r->steps[trigger].first)
         return;
     /* The adapter has timers of its own, and only the adapter talks to the disk. */
-    if (is_mit_raft && (!message || json_is_text(src, "disk")))
+    if (has_adapter && (!message || json_is_text(src, "disk")))
         return;
     buf_printf(into, "  e%-6" PRIu64 " At %.3f s, %s %s", r->event, (double)in->now / 1e9,
                timeline_lane(r->timeline, r->node),
@@ -65,8 +65,8 @@ static void put_trigger(const struct replay *r, bool is_mit_raft, struct arena *
     if (message)
         notice_put_text(src->text, into);
     if (trigger < r->target)
-        buf_printf(into, ", and then %s", is_mit_raft ? "called Save" : "waited for its disk");
-    if (is_mit_raft)
+        buf_printf(into, ", and then %s", has_adapter ? "called Save" : "waited for its disk");
+    if (has_adapter)
         put_rpc(body, into);
     else if (message)
         put_body(body->raw, into);
@@ -74,15 +74,15 @@ static void put_trigger(const struct replay *r, bool is_mit_raft, struct arena *
         buf_printf(into, ".\n");
 }
 
-void try_triggers_put_one(const struct replay *r, bool is_mit_raft, struct buf *into)
+void try_triggers_put_one(const struct replay *r, bool has_adapter, struct buf *into)
 {
     struct arena arena;
     arena_init(&arena, ARENA_BYTES);
-    put_trigger(r, is_mit_raft, &arena, into);
+    put_trigger(r, has_adapter, &arena, into);
     arena_free(&arena);
 }
 
-void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool is_mit_raft,
+void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool has_adapter,
                       struct buf *into)
 {
     struct buf lines = {0};
@@ -92,7 +92,7 @@ void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool 
         /* If the program's output comes after the event, the event is itself the input. */
         if (replay_open(&r, t, (uint64_t)account->steps[i]->event, why, sizeof why) &&
             !r.unanswered && r.output && r.output <= r.event)
-            try_triggers_put_one(&r, is_mit_raft, &lines);
+            try_triggers_put_one(&r, has_adapter, &lines);
         replay_free(&r);
     }
     if (lines.len)

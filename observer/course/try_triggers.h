@@ -7,12 +7,12 @@
 #include "timeline/timeline.h"
 
 /* Appends the input that the program was handling in each step. It reads the recording's saved
- * steps, so it appends nothing for a run that has none. With `is_mit_raft`, it describes a message
+ * steps, so it appends nothing for a run that has none. With `has_adapter`, it describes a message
  * as the solution's own Go struct, and the disk as its persister. */
-void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool is_mit_raft,
+void try_triggers_put(struct timeline *t, const Orrery__Incident *account, bool has_adapter,
                       struct buf *into);
-/* Appends the input that led to the replay's event, unless that is a client's request. For
- * MIT's lab, it appends only an RPC or a reply. */
-void try_triggers_put_one(const struct replay *r, bool is_mit_raft, struct buf *into);
+/* Appends the input that led to the replay's event, unless that is a client's request. With
+ * an adapter, it appends only an RPC or a reply. */
+void try_triggers_put_one(const struct replay *r, bool has_adapter, struct buf *into);
 
 #endif

@@ -33,7 +33,7 @@ WARNINGS = [
     (2020, "bug-truncates", "log", "reordering", r"{truncation} shortened the log from length \d+ to \d+ without a conflict"),
     (2020, "bug-commits-old-term", "log", "reordering", r"raised commitIndex to \d+ without an entry from term"),
 ]
-ADAPTER_WORDS = r"orrery_adapter|\bgob\b|its disk|append_ok|in_reply_to|for a timer|Operations"
+ADAPTER_WORDS = r"orrery_adapter|\bgob\b|disk|fsync|duplicates?\b|append_ok|in_reply_to|for a timer|Operations"
 
 
 def lay_out(edition):

@@ -43,7 +43,7 @@ struct debug {
     struct replay replay;
     struct replay_pass pass;
     char **argv;
-    bool is_mit_raft;
+    bool has_adapter;
     struct buf earlier_prints, target_prints;
 };
 
@@ -171,9 +171,9 @@ static int replay_and_trace(struct debug *d, bool with_next_steps)
     return start_debugger(d, debugger, r->last_related + 1);
 }
 
-/* In MIT's lab, an event may appear only in the step that ends a Save, which the solution never
+/* With an adapter, an event may appear only in the step that ends a Save, which the solution never
  * sees. */
-static void print_mit_raft_step(const struct replay *r)
+static void print_adapted_step(const struct replay *r)
 {
     struct buf trigger = {0};
     try_triggers_put_one(r, true, &trigger);
@@ -204,8 +204,8 @@ static int replay_and_debug(struct debug *d)
     enum debugger debugger =
         no_debugger ? DEBUGGER_NONE : debugger_choose(d->pass.launcher, d->argv, &advice);
     putchar('\n');
-    if (reached > r->target && d->is_mit_raft)
-        print_mit_raft_step(r);
+    if (reached > r->target && d->has_adapter)
+        print_adapted_step(r);
     else if (reached > r->target)
         debug_print_step(r, r->target);
     if (debugger == DEBUGGER_NONE)
@@ -225,7 +225,7 @@ static int replay_and_debug(struct debug *d)
 static int debug_event(struct timeline *t, struct choice choice, const char *const *program,
                        struct words *printed, size_t *skipped)
 {
-    struct debug d = {.printed = printed, .is_mit_raft = route_mit_raft.accepts(program, true)};
+    struct debug d = {.printed = printed, .has_adapter = route_mit_raft.accepts(program, true)};
     char why[600];
     if (replay_open(&d.replay, t, choice.event, why, sizeof why))
         d.argv = node_command_prepare(program, true, why, sizeof why);

@@ -3,6 +3,7 @@
 #include "cli/common/cli.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
+#include "course/try_traits.h"
 #include "incident.pb-c.h"
 #include "timeline/schema/text.h"
 
@@ -143,8 +144,8 @@ static void print_account(const Orrery__Incident *account)
 void try_report_print(const struct check *c)
 {
     const struct report *r = check_report(c);
-    /* In MIT's lab, the adapter answers the clients, so their statistics would describe it. */
-    if (r && r->total.count && strcmp(r->workload, "mit-raft") != 0)
+    /* If an adapter answers the clients, their statistics do not describe the user's code. */
+    if (r && r->total.count && !try_traits(r->workload)->has_adapter)
         print_statistics(r);
     print_verdicts(c, r);
     if (r && r->n_properties && r->properties[0].n_accounts)

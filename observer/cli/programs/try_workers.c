@@ -8,6 +8,7 @@
 #include "cluster/program.h"
 #include "cluster/progress.h"
 #include "course/assignment.h"
+#include "course/try_traits.h"
 #include "sim/program/program_pipes.h"
 
 #include <errno.h>
@@ -39,7 +40,7 @@ struct finished {
 
 bool try_workers_skip_first_seed(const struct try_options *o)
 {
-    return strcmp(o->workload, "mit-raft") != 0;
+    return !try_traits(o->workload)->is_deterministic;
 }
 
 /* Takes the next seed from the queue and runs it. Returns false if no seed is left. */

@@ -42,8 +42,7 @@ struct try_tally {
 };
 
 /* Returns whether the first seed runs twice before the pool starts, to check that the program is
- * deterministic. MIT's lab has many short scenarios, and its Raft can only be a WASI module, which
- * has no other source of randomness than the seed. */
+ * deterministic. A failing seed always runs twice. */
 bool try_workers_skip_first_seed(const struct try_options *o);
 /* Prepares the pool for a test, or returns false and sets `why`. It may pin this process to a
  * processor until try_workers_end(). */

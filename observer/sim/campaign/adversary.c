@@ -230,7 +230,7 @@ static void start_partitions(struct adversary *a)
     point_clients_at_leader(a);
     /* Delay duplicates only for users' programs. Built-in protocols may use TCP, where a delayed
      * message blocks all later ones. */
-    a->holds_duplicates = a->options.programs && random_chance(r, 0.6);
+    a->holds_duplicates = a->options.programs && !a->options.no_duplicates && random_chance(r, 0.6);
     if (a->holds_duplicates)
         queue_command(a, a->now, "%s", NEMESIS_HOLD_DUPLICATES);
 }
@@ -250,7 +250,7 @@ static void slow_down_disks(struct adversary *a)
 {
     struct random *r = &a->power.random;
     uint32_t always_slow = pick_random_node(a, r);
-    for (uint32_t node = 1; node <= a->plan->nodes; node++) {
+    for (uint32_t node = 1; node <= a->plan->nodes && !a->options.no_slow_disks; node++) {
         if (node != always_slow && random_chance(r, 0.6))
             continue;
         uint64_t sync_ms = trial_between(r, 20, random_chance(r, 0.5) ? 80 : 400);

@@ -16,6 +16,7 @@ struct adversary;
 struct adversary_options {
     nsec start;    /* The time at which the fault plan starts. It must be a whole millisecond. */
     bool programs; /* The nodes run a user's program instead of a built-in protocol. */
+    bool no_duplicates, no_slow_disks; /* The program could not notice these faults. */
     /* The ID of the node that runs the clients, or 0. The adversary notifies this node of each new
      * leader. */
     uint32_t clients;
