@@ -104,6 +104,9 @@ static long open_file(const struct call *c)
     for (int fd = 0; fd <= STDERR_FILENO; fd++)
         if (strcmp(path, standard[fd]) == 0)
             return files_add(kernel_result(dup(fd)), files[fd]);
+    if (strcmp(path, "/dev/annotations") == 0)
+        return files_add(kernel_result(dup(STDERR_FILENO)),
+                         (struct file){.kind = FILE_LOG, .begins_lines = true});
     if (strncmp(path, "/proc/", strlen("/proc/")) == 0 ||
         strncmp(path, "/sys/", strlen("/sys/")) == 0)
         return open_system_file(path);
@@ -166,6 +169,8 @@ static long read_input(const struct call *c)
 static long transfer(struct thread *t, const struct call *c)
 {
     const struct file *f = files_get(c->arg[0].integer);
+    if (f->begins_lines)
+        steps_end_log_line();
     if (f->kind == FILE_OUTPUT || f->kind == FILE_LOG || f->kind == FILE_RANDOM)
         return transfer_emulated(t, f->kind, c);
     if (f->kind == FILE_SOCKET)

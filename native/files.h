@@ -20,7 +20,8 @@ struct file {
     enum file_kind kind;
     bool
         blocks; /* The mode that the program has asked for. In the kernel, a stream never blocks. */
-    int clock;  /* This field and the next two describe a timerfd. */
+    bool begins_lines;          /* Each write to /dev/annotations begins a new line of stderr. */
+    int clock;                  /* This field and the next two describe a timerfd. */
     int64_t deadline, interval; /* A deadline of 0 means that the timer is not set. */
 };
 

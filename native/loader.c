@@ -15,6 +15,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -191,8 +192,8 @@ struct program_start loader_load(char **command)
 {
     enum { RANDOM_SIZE = 16 };
     static struct image program, linker;
-    if (!realpath(command[0], world.executable))
-        steps_refuse("'%.150s' cannot be read (%s)", command[0], strerror(errno));
+    if (!realpath(command[0], world.executable)) /* A file in memory has no real path. */
+        (void)snprintf(world.executable, sizeof world.executable, "%s", command[0]);
     load_image(world.executable, &program);
     if (*program.interpreter)
         load_image(program.interpreter, &linker);

@@ -39,7 +39,7 @@ struct buffer {
 };
 
 static struct buffer input, output, errors; /* `input` holds what has not entered the pipe. */
-static bool input_uses_pipe;
+static bool input_uses_pipe, log_line_is_open;
 static FILE *steps;
 static bool *reset_flag;
 static int64_t step_time;
@@ -99,11 +99,19 @@ void steps_write(int stream, const void *data, size_t size)
 {
     struct buffer *b = stream == STDOUT_FILENO ? &output : &errors;
     append(b, data, size);
+    if (b == &errors && size > 0)
+        log_line_is_open = errors.base[errors.size - 1] != '\n';
     /* An endless line is passed on too, so that the simulator can enforce its limit. */
     if (b->size > 8 * (size_t)BUFFERED_MAX)
         (void)drain(b, b->size, b == &output ? OUTPUT_FD : LOG_FD);
     else if (world.debugging || (b->size > BUFFERED_MAX && memchr(data, '\n', size)))
         steps_flush();
+}
+
+void steps_end_log_line(void)
+{
+    if (log_line_is_open)
+        steps_write(STDERR_FILENO, "\n", 1);
 }
 
 void steps_log(const char *format, ...)

@@ -25,6 +25,8 @@ bool steps_input_was_read(size_t size);
 
 /* Buffers what the program writes to STDOUT_FILENO or STDERR_FILENO. */
 void steps_write(int stream, const void *data, size_t size);
+/* Ends a line of stderr that the program has left unfinished. */
+void steps_end_log_line(void);
 void steps_log(const char *format, ...) __attribute__((format(printf, 1, 2)));
 void steps_flush(void);
 

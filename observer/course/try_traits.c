@@ -7,7 +7,7 @@ static const struct try_traits special[] = {
     {"lin-kv", .directs_clients = true},
     {"leader-election", .recovery_is_optional = true},
     {"raft-kv", .directs_clients = true, .recovery_is_optional = true},
-    {"mit-raft", .directs_clients = true, .has_adapter = true, .is_deterministic = true,
+    {"mit-raft", .directs_clients = true, .has_adapter = true, .repeats_only_failures = true,
      .needs_three_nodes = true},
 };
 

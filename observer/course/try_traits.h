@@ -13,8 +13,8 @@ struct try_traits {
     /* The user's code is a library inside Orrery's adapter, which answers the clients, drops
      * duplicate messages, hides the disk's delays and may give warnings. */
     bool has_adapter;
-    /* The program can only be a WASI module, which has no other randomness than the seed. */
-    bool is_deterministic;
+    /* The scenarios are many and short, so only a failing seed is worth a determinism check. */
+    bool repeats_only_failures;
     bool needs_three_nodes; /* A correct program need not work in a smaller cluster. */
 };
 

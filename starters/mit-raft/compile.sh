@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# compile.sh FOLDER: builds the Raft in FOLDER with the adapter, and writes a WASI module to stdout.
+# compile.sh FOLDER: builds the Raft in FOLDER with the adapter, and writes the program to stdout.
 set -eu
 here=$(dirname "$(realpath "$0")")
 work=$(mktemp -d)

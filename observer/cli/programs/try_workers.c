@@ -40,7 +40,7 @@ struct finished {
 
 bool try_workers_skip_first_seed(const struct try_options *o)
 {
-    return !try_traits(o->workload)->is_deterministic;
+    return !try_traits(o->workload)->repeats_only_failures;
 }
 
 /* Takes the next seed from the queue and runs it. Returns false if no seed is left. */

@@ -1,7 +1,7 @@
 // Package adapter runs one server of a Raft that was written for the lab of MIT 6.5840 as an Orrery
 // node. It plays the parts of the lab's network and tester.
 //
-// Goroutines are never preempted under WASI, so the package's own state needs no locks.
+// Goroutines run one at a time, and only a write can interrupt one, so nothing but the output needs a lock.
 package adapter
 
 import (
@@ -11,6 +11,7 @@ import (
 	"math/rand"
 	"os"
 	"reflect"
+	"runtime"
 	"runtime/debug"
 )
 
@@ -63,6 +64,7 @@ var (
 // reorders goroutines. It also creates maps, which share the runtime's generator with an unseeded
 // math/rand.
 func init() {
+	runtime.GOMAXPROCS(1)
 	*os.Stdout = *os.Stderr
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(memoryBeforeCollection)
@@ -156,8 +158,25 @@ var (
 )
 
 func hasSignatureOfStart(method reflect.Type) bool {
-	return method.NumIn() == 1 && reflect.TypeOf(0).AssignableTo(method.In(0)) &&
+	return method.NumIn() == 1 && method.In(0).Kind() == reflect.Interface && method.In(0).NumMethod() == 0 &&
 		method.NumOut() == 3 && method.Out(2).Kind() == reflect.Bool
+}
+
+// findStart also accepts a renamed Start, if no other method has its signature.
+func findStart(server reflect.Value) reflect.Value {
+	var candidates []reflect.Value
+	for i := 0; i < server.NumMethod(); i++ {
+		if method := server.Method(i); hasSignatureOfStart(method.Type()) {
+			if server.Type().Method(i).Name == "Start" {
+				return method
+			}
+			candidates = append(candidates, method)
+		}
+	}
+	if len(candidates) != 1 {
+		refuse("The result of Make lacks the lab's Start method.")
+	}
+	return candidates[0]
 }
 
 func startServer(records []record, greeting message) {
@@ -181,12 +200,11 @@ func startServer(records []record, greeting message) {
 		arguments = append(arguments, argument)
 	}
 	mustReturn("Make", func() {
-		made := makeRaft.Call(arguments)
-		raft, _ = made[0].Interface().(raftServer)
-		if startMethod = made[0].MethodByName("Start"); raft == nil || !startMethod.IsValid() ||
-			!hasSignatureOfStart(startMethod.Type()) {
-			refuse("The result of Make lacks the lab's GetState or Start method.")
+		made := makeRaft.Call(arguments)[0].Interface()
+		if raft, _ = made.(raftServer); raft == nil {
+			refuse("The result of Make lacks the lab's GetState method.")
 		}
+		startMethod = findStart(reflect.ValueOf(made))
 	})
 	guessVariables()
 	close(started)

@@ -8,6 +8,7 @@ import (
 	"bytes"
 	"os"
 	"reflect"
+	"sync"
 )
 
 // A record is the whole contents of the node's disk.
@@ -27,6 +28,7 @@ var (
 	saved                  record
 	savesBegun, savesEnded int
 	held                   []heldOutput
+	releasing              sync.Mutex
 	restoring              bool
 )
 
@@ -36,6 +38,8 @@ func writeAfterSaves(file *os.File, text []byte) {
 }
 
 func releaseOutput() {
+	releasing.Lock()
+	defer releasing.Unlock()
 	for ; len(held) > 0 && held[0].afterSaves <= savesEnded; held = held[1:] {
 		held[0].file.Write(held[0].text)
 	}

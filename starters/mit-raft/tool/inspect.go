@@ -95,13 +95,15 @@ func (s *solution) readPackage(folder string) {
 		return
 	}
 	s.folders[folder] = true
-	target := gobuild.Default
-	target.GOOS, target.GOARCH = "wasip1", "wasm"
+	wasi := gobuild.Default
+	wasi.GOOS, wasi.GOARCH = "wasip1", "wasm"
 	entries, err := os.ReadDir(folder)
 	check(err)
 	for _, entry := range entries {
 		name := entry.Name()
-		if match, _ := target.MatchFile(folder, name); match && path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") {
+		forWASI, _ := wasi.MatchFile(folder, name)
+		forThisMachine, _ := gobuild.Default.MatchFile(folder, name)
+		if (forWASI || forThisMachine) && path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") {
 			s.readSource(filepath.Join(folder, name))
 		}
 	}

@@ -1,5 +1,5 @@
 // The builder compiles a solution of the Raft lab of MIT 6.5840 together with the adapter, and
-// writes the WASI module to stdout. It never writes to the solution's folders: every change exists
+// writes the program to stdout. It never writes to the solution's folders: every change exists
 // only in an overlay for `go build`, and every line keeps its number.
 //
 // Usage: builder ADAPTER_FOLDER RAFT_FOLDER WORK_FOLDER
@@ -30,9 +30,6 @@ func main() {
 		ConditionalInstall: %t, RejectsRepeats: %t})
 }
 `
-
-const onlyNativeAdvice = `Your Raft builds for this machine, but not for WebAssembly (GOOS=wasip1), which Orrery needs.
-Remove the package or the call that these errors name, or move it to a file with "//go:build !wasip1".`
 
 // A build is one attempt to compile a solution.
 type build struct {
@@ -99,33 +96,53 @@ func (b *build) moduleFlags() []string {
 	return []string{"-mod=mod", "-modfile", filepath.Join(b.work, "go.mod")}
 }
 
-var (
-	forWASI        = []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
-	forThisMachine = []string{"GOOS=", "GOARCH="}
-)
+// A target is one way to compile a solution.
+type target struct {
+	native       bool // The result is an executable for this machine instead of a WASI module.
+	tags         string
+	instrumented bool
+}
+
+// The first target that builds is used. The last one is closest to the course's own build, so its
+// errors are certainly the solution's.
+var targets = []target{
+	{instrumented: true},
+	// With this tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
+	{instrumented: true, tags: "appengine"},
+	{instrumented: true, native: true},
+	{},
+	{native: true},
+}
+
+func (t target) environment() []string {
+	if t.native {
+		return []string{"GOOS=", "GOARCH="}
+	}
+	return []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
+}
 
 // compile returns the program, or an error with the compiler's own words.
-func compile(s *solution, adapter, work string, target []string, tags string, instrumented bool) ([]byte, error) {
+func compile(s *solution, adapter, work string, t target) ([]byte, error) {
 	b := &build{s, work, map[string]string{}}
 	b.addAdapter(adapter)
 	for _, f := range s.files {
-		if text, changed := f.rewrite(s, instrumented); changed {
+		if text, changed := f.rewrite(s, t.instrumented); changed {
 			b.replace(f.path, text)
 		}
 	}
-	overlay, module := filepath.Join(work, "overlay.json"), filepath.Join(work, "raft.wasm")
-	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", tags,
-		"-overlay", overlay, "-o", module}, b.moduleFlags()...)
+	overlay, program := filepath.Join(work, "overlay.json"), filepath.Join(work, "program")
+	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", t.tags,
+		"-overlay", overlay, "-o", program}, b.moduleFlags()...)
 	text, err := json.Marshal(map[string]any{"Replace": b.overlay})
 	check(err)
 	check(os.WriteFile(overlay, text, 0o600))
 	command := exec.Command("go", append(arguments, "./"+mainFolder)...)
 	command.Dir = s.root
-	command.Env = append(append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS="), target...)
+	command.Env = append(append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS="), t.environment()...)
 	if output, err := command.CombinedOutput(); err != nil {
 		return nil, errors.New(b.restorePaths(strings.TrimSpace(string(output))))
 	}
-	return os.ReadFile(module)
+	return os.ReadFile(program)
 }
 
 func (b *build) restorePaths(text string) string {
@@ -137,8 +154,8 @@ func (b *build) restorePaths(text string) string {
 	return text
 }
 
-// progressSection returns a custom section for the end of the module. Orrery reads its last two
-// bytes (see observer/cli/programs/routes/mit_raft.c).
+// progressSection returns a custom section for the end of a WASI module, which an executable also
+// tolerates. Orrery reads its last two bytes (see observer/cli/programs/routes/mit_raft.c).
 func progressSection(s *solution) []byte {
 	const name = "orrery"
 	content := append(append([]byte{byte(len(name))}, name...), s.partsWritten(), s.partsInEdition())
@@ -151,20 +168,20 @@ func main() {
 	}
 	adapter, work := os.Args[1], os.Args[3]
 	s := readSolution(os.Args[2])
-	module, err := compile(s, adapter, work, forWASI, "", true)
-	if err != nil { // With this tag, libraries such as older versions of logrus avoid system calls that WASI lacks.
-		module, err = compile(s, adapter, work, forWASI, "appengine", true)
-	}
-	if err != nil { // Only the errors of a build without the inserted calls are certainly the solution's.
-		module, err = compile(s, adapter, work, forWASI, "", false)
-		if err != nil {
-			if _, nativeErr := compile(s, adapter, work, forThisMachine, "", false); nativeErr == nil {
-				err = fmt.Errorf("%w\n%s", err, onlyNativeAdvice)
-			}
+	var program []byte
+	var err error
+	for _, t := range targets {
+		if program, err = compile(s, adapter, work, t); err != nil {
+			continue
 		}
-		check(err)
-		fmt.Fprintln(os.Stderr, "Orrery could not instrument your Raft, so it will find fewer races and give no warnings.")
+		if t.native {
+			fmt.Fprintln(os.Stderr, "Your Raft does not build for WebAssembly, so Orrery simulates it as a native program.")
+		}
+		if !t.instrumented {
+			fmt.Fprintln(os.Stderr, "Orrery could not instrument your Raft, so it will find fewer races and give no warnings.")
+		}
+		_, err = os.Stdout.Write(append(program, progressSection(s)...))
+		break
 	}
-	_, err = os.Stdout.Write(append(module, progressSection(s)...))
 	check(err)
 }

@@ -1,4 +1,5 @@
-/* A folder with a raft.go is a solution of MIT's Raft lab. It becomes a WASI module. */
+/* A folder with a raft.go is a solution of MIT's Raft lab. It becomes a WASI module, or else an
+ * executable. */
 #include "cli/programs/routes/mit_raft.h"
 
 #include "cluster/installed.h"
@@ -8,11 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The builder's output ends with a custom section of the module, whose last two bytes are the
- * members of struct mit_raft_progress. */
+/* The builder's output ends with the two members of struct mit_raft_progress. */
 enum { PROGRESS_BYTES = 2, PARTS_MAX = 4 };
 
-static int module = -1; /* The descriptor of the compiled module. */
+static int module = -1; /* The descriptor of the compiled program. */
 
 static const char *find_obstacle(void)
 {
