@@ -31,6 +31,7 @@ FAILURES = [
 WARNINGS = [
     (2025, "bug-unsaved-vote", "election", "failover --for 7s --fault-interval 1s", r"{vote} voted for n\d, but RequestVote replied without saving"),
     (2020, "bug-truncates", "log", "reordering", r"{truncation} shortened the log from length \d+ to \d+ without a conflict"),
+    (2020, "bug-resumes-applying", "persistence", "crashes --seeds 2", r"{restore} restored a state from which applyCh continued at index \d+ instead of 1"),
     (2020, "bug-commits-old-term", "log", "reordering", r"raised commitIndex to \d+ without an entry from term"),
 ]
 ADAPTER_WORDS = r"orrery_adapter|\bgob\b|disk|fsync|duplicates?\b|append_ok|in_reply_to|for a timer|Operations"
@@ -100,11 +101,16 @@ def strict_mode_fails_and_the_failure_can_be_replayed():
 
 def a_warning_adds_seeds():
     raft = lay_out(2020)
-    # The course's tester also accepts this signature.
-    edit(raft / "raft.go", r"func \(rf \*Raft\) Start\(command interface\{\}", "type Command interface{}; func (rf *Raft) Start(command Command")
+    # Some learners rename the method or the type, in their tester too.
+    edit(raft / "raft.go", r"func \(rf \*Raft\) Start\(command interface\{\}", "type Command interface{}; func (rf *Raft) Propose(command Command")
     output = orrery(f"try mit-raft-log --scenario reordering --for 1s --faults none -- {raft}", 0, variants="bug-clears-vote")
     expect("{cleared vote} cleared the vote.*20 more seeds.* 26 seeds, 0 failed", output)
     assert output.count("Warning:") == 1, output
+
+
+def a_warning_is_explained_once():
+    output = orrery(f"try mit-raft-election --seeds 1 --for 2s --faults none -- {lay_out(2020)}", 0, variants="bug-clears-vote")
+    assert (output.count("Warning:"), output.count("This may be harmless")) == (2, 1), output
 
 
 def a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments():
@@ -145,10 +151,17 @@ def bad_input_is_refused():
     expect(r"raft/{vote}:\d+: undefined: missing", orrery(f"try mit-raft -- {raft}", 2))
 
 
+def a_raft_that_does_not_build_for_wasi_runs_natively():
+    raft = lay_out(2025)
+    (raft / "system.go").write_text('package raft\nimport "syscall"\nvar _ = syscall.Flock\n')
+    expect("as a native program", orrery(f"try mit-raft-snapshots --scenario restarts --seeds 1 --strict -- {raft}", 0, variants="logging"))
+    output = orrery(f"try mit-raft-election --scenario contested --seeds 30 --no-shrink --record native.orr -- {raft}", 1, variants="bug-votes-twice")
+    expect("were both leaders of term", output)
+    expect("match the recording", orrery(re.search(r"debug native.orr e\d+ -- .*", output)[0], 0, variants="bug-votes-twice"))
+
+
 def the_cause_is_named_if_orrery_cannot_run_a_raft():
     raft = lay_out(2020)
-    (raft / "system.go").write_text('package raft\nimport "syscall"\nvar _ = syscall.Flock\n')
-    expect("system.go:3:.*undefined: syscall.Flock.*builds for this machine, but not for WebAssembly", orrery(f"try mit-raft -- {raft}", 2))
     # A listener must work, because many solutions start a profiler.
     (raft / "system.go").write_text('package raft\nimport "net"\nfunc init() {\nif _, err := net.Listen("tcp", "localhost:0"); err == nil { panic("listening") } }')
     expect(r"init function at system.go:3 panicked \(listening\). See the limits", orrery(f"try mit-raft -- {raft}", 2))
@@ -165,8 +178,9 @@ def cases():
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
     for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
-                 a_warning_adds_seeds, a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
-                 unwritten_parts_are_named, bad_input_is_refused, the_cause_is_named_if_orrery_cannot_run_a_raft):
+                 a_warning_adds_seeds, a_warning_is_explained_once, a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
+                 unwritten_parts_are_named, bad_input_is_refused, a_raft_that_does_not_build_for_wasi_runs_natively,
+                 the_cause_is_named_if_orrery_cannot_run_a_raft):
         yield test.__name__.replace("_", " "), test, ()
     for edition in (2020, 2025):
         for variants in CORRECT:

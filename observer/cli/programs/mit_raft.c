@@ -91,13 +91,29 @@ int mit_raft_open(struct assignments *list, const char *name, const char *const 
                                                       "edition of the lab has no such part");
 }
 
-/* In this scenario, late requests provoke a warning, and an aimed partition follows it. A number of
- * seeds that the user has chosen is left alone. */
-uint64_t mit_raft_seeds_after_warning(const struct try_options *o)
+/* The checker words a warning as "on NODE, FILE:LINE ...". */
+bool mit_raft_remember_warning(const char *warning)
+{
+    static char places[1024] = " ";
+    char place[100], word[sizeof place + 2];
+    if (sscanf(warning, "on %*s %99s", place) != 1)
+        return true;
+    (void)snprintf(word, sizeof word, " %s ", place);
+    if (strstr(places, word))
+        return false;
+    const size_t used = strlen(places);
+    (void)snprintf(places + used, sizeof places - used, "%s ", place);
+    return true;
+}
+
+/* Only a crash can reveal an unsaved vote. Late requests provoke the other warnings, and an aimed
+ * partition follows each one. A number of seeds that the user has chosen is left alone. */
+uint64_t mit_raft_seeds_after_warning(const struct try_options *o, const char *warning)
 {
     const struct assignment *a = o->assignment;
+    const char *scenario = strstr(warning, "without saving") ? "crashes" : "reordering";
     return a && o->seeds == a->tests[o->scenario].seeds &&
-                   strcmp(a->file->scenarios[o->scenario]->name, "reordering") == 0
+                   strcmp(a->file->scenarios[o->scenario]->name, scenario) == 0
                ? SEEDS_AFTER_WARNING
                : 0;
 }

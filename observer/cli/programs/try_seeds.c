@@ -374,14 +374,15 @@ static void report_warning(const struct campaign *c)
         return;
     }
     printf("Warning: %s.\n", c->tally.warning.text);
-    try_report_print_repeat("This may be harmless. To see the rule that it breaks, run:", &o);
+    if (mit_raft_remember_warning(c->tally.warning.text))
+        try_report_print_repeat("This may be harmless. To see the rule that it breaks, run:", &o);
 }
 
 static void pursue_warning(struct campaign *c)
 {
     struct try_options more = c->options;
     more.seed += more.seeds;
-    more.seeds = mit_raft_seeds_after_warning(&c->options);
+    more.seeds = mit_raft_seeds_after_warning(&c->options, c->tally.warning.text);
     if (more.seeds == 0)
         return;
     progress_clear();

@@ -50,9 +50,6 @@ void mit_raft_handle_event(struct run *r, const struct entry *e, struct bytes tr
     else
         p = property_fail(r, PROPERTY_INTERFACE, "%s %s", node.text, summary.text);
     property_quote_lines(p, read_text(r, body, "details"), "");
-    if (is_warning)
-        property_explain(p, "This may be harmless. Orrery guessed the meaning of your variables "
-                            "from their names and types.");
     property_cite_event(p, e->ordinal);
 }
 

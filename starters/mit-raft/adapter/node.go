@@ -21,6 +21,7 @@ type Lab struct {
 	Extra     []any  // The arguments for any parameters that the solution has added to Make.
 	Persister any    // A new persister.
 	Module    string // The prefix of the solution's files in a stack trace.
+	Restore   string // The line at which the solution reads its saved state.
 	// The tester of this edition calls CondInstallSnapshot.
 	ConditionalInstall bool
 	// The tester of this edition rejects a repeated entry once it takes snapshots.

@@ -77,7 +77,7 @@ func restorePersister(records []record) {
 		return
 	}
 	saved, restoring = records[len(records)-1], true
-	currentPart = saved.Part
+	currentPart, justRestarted = saved.Part, true
 	state, snapshot := append([]byte(nil), saved.State...), append([]byte(nil), saved.Snapshot...)
 	switch p := lab.Persister.(type) {
 	case interface{ Save(state, snapshot []byte) }:

@@ -10,11 +10,15 @@ import (
 	"reflect"
 )
 
-const snapshotInterval = 10
+const (
+	snapshotInterval = 10
+	longestLog       = 1 << 16 // No test submits this many commands.
+)
 
 var (
 	commands      = []any{nil} // The applied commands by index. The first entry has index 1.
 	promisedIndex = map[int]int{}
+	justRestarted bool // The server has restored its state, and has applied no new command since then.
 )
 
 func lastApplied() int { return len(commands) - 1 }
@@ -77,9 +81,21 @@ func describeCommand(command any) any {
 	return nil
 }
 
+// resumeAt accepts a server that has saved lastApplied. Most editions of the tester do so too,
+// because they remember the applied commands across a restart.
+func resumeAt(index int) {
+	warn(lab.Restore, fmt.Sprintf("restored a state from which applyCh continued at index %d instead of %d", index, len(commands)),
+		"The service loses its state in a crash, so lastApplied is volatile, and the committed entries must be applied again.")
+	commands = append(commands, make([]any, index-len(commands))...)
+}
+
 func applyCommand(index int, command any) {
-	expected := lastApplied() + 1
 	mayRepeat := currentPart != compaction || !lab.RejectsRepeats
+	if justRestarted && mayRepeat && len(commands) < index && index < longestLog {
+		resumeAt(index)
+	}
+	justRestarted = justRestarted && index < len(commands)
+	expected := lastApplied() + 1
 	if index < 1 || index < expected && currentPart == compaction && mayRepeat {
 		return
 	}

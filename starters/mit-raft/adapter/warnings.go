@@ -40,6 +40,10 @@ func warn(line, summary, rule string, basis ...*guess) {
 			return
 		}
 	}
+	rule += "\nThis may be harmless."
+	if len(basis) > 0 {
+		rule += " Orrery guessed the meaning of your variables from their names and types."
+	}
 	if line != "" {
 		reportFinding(object{"type": "lab_warning", "place": line, "summary": summary, "details": rule})
 	}

@@ -222,6 +222,19 @@ func (s *solution) findExtraArguments(parameters int) []string {
 	return arguments
 }
 
+// findRestore returns the line at which the solution reads its saved state, or "".
+func (s *solution) findRestore() (line string) {
+	for _, name := range []string{"readPersist", "ReadRaftState"} {
+		s.contains(false, func(node ast.Node) bool {
+			if line == "" && calledName(node) == name {
+				line = place(node)
+			}
+			return line != ""
+		})
+	}
+	return line
+}
+
 func readSolution(folder string) *solution {
 	s := &solution{raftFolder: folder, folders: map[string]bool{}}
 	s.findModule()

@@ -27,7 +27,7 @@ import (
 
 func main() {
 	adapter.Run(adapter.Lab{Make: raft.%s, Extra: []any{%s}, Persister: persister.MakePersister(), Module: %q,
-		ConditionalInstall: %t, RejectsRepeats: %t})
+		Restore: %q, ConditionalInstall: %t, RejectsRepeats: %t})
 }
 `
 
@@ -74,7 +74,7 @@ func (b *build) addAdapter(folder string) {
 	}
 	b.replace(filepath.Join(b.root, mainFolder, "main.go"), fmt.Sprintf(mainTemplate, b.adapterPath(),
 		b.importPath(b.raftFolder), b.importPath(b.persisterFolder), b.makeName, strings.Join(b.extraArguments, ", "),
-		b.module+"/", b.conditionalInstall, b.rejectsRepeats))
+		b.module+"/", b.findRestore(), b.conditionalInstall, b.rejectsRepeats))
 }
 
 // moduleFlags lets Go complete go.mod and go.sum in copies of them.

@@ -119,7 +119,7 @@ func (e *editor) connectLab() {
 		}
 		switch {
 		case f.Recv == nil && name == "init":
-			e.prepend(f.Body, fmt.Sprintf("defer %sRefuseOnPanic(%q)", hook, e.place(f)))
+			e.prepend(f.Body, fmt.Sprintf("defer %sRefuseOnPanic(%q)", hook, place(f)))
 		case receiver == "ClientEnd" && name == "Call":
 			e.prepend(f.Body, fmt.Sprintf("return %sCall(%s.OrreryPeer, %s)", hook, fieldNames(f.Recv)[0],
 				strings.Join(fieldNames(f.Type.Params), ", ")))
@@ -156,8 +156,9 @@ func (e *editor) adaptLibraryCall(node ast.Node) {
 	}
 }
 
-func (e *editor) place(node ast.Node) string {
-	return fmt.Sprintf("%s:%d", filepath.Base(e.path), positions.Position(node.Pos()).Line)
+func place(node ast.Node) string {
+	position := positions.Position(node.Pos())
+	return fmt.Sprintf("%s:%d", filepath.Base(position.Filename), position.Line)
 }
 
 func isCallOf(expression ast.Expr, name string) bool {
@@ -210,7 +211,7 @@ func (e *editor) markAssignments(statements []ast.Stmt) {
 		}
 		for _, target := range targets {
 			if _, isVariable := target.(*ast.Ident); !isVariable {
-				e.insert(statement.End(), fmt.Sprintf("; %sAssigned(%q)", hook, e.place(statement)))
+				e.insert(statement.End(), fmt.Sprintf("; %sAssigned(%q)", hook, place(statement)))
 				break
 			}
 		}

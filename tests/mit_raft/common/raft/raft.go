@@ -58,7 +58,7 @@ func newRaft(peers []peer, me int, persister *Persister, applyCh chan ApplyMsg) 
 	rand.Seed(1) // In the lab, all servers share the generator, so their timeouts still differ.
 	rf := &Raft{durable: &durable{}, peers: peers, me: me, persister: persister, applyCh: applyCh,
 		events: make(chan func()), wake: make(chan struct{}, 1)}
-	if gob.NewDecoder(bytes.NewReader(persister.ReadRaftState())).Decode(rf.durable) != nil {
+	if gob.NewDecoder(bytes.NewReader(persister.ReadRaftState())).Decode(rf.durable) != nil { // restore
 		rf.durable = &durable{VotedFor: nobody, Log: make([]Entry, 1)}
 	}
 	if has("bug-forgets-log") {
@@ -66,6 +66,9 @@ func newRaft(peers []peer, me int, persister *Persister, applyCh chan ApplyMsg) 
 	}
 	rf.loadSnapshot()
 	rf.commitIndex, rf.lastApplied = rf.Base, rf.Base
+	if has("bug-resumes-applying") {
+		rf.lastApplied = rf.lastIndex()
+	}
 	rf.resetTimer()
 	go rf.runEvents()
 	go rf.tick()
