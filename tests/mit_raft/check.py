@@ -80,6 +80,11 @@ def finds(codes, flags, edition, bug, part, scenario, pattern):
     assert not re.search(ADAPTER_WORDS, output), output
 
 
+def a_burst_of_rpcs_is_no_failure():
+    output = orrery(f"try mit-raft-log --scenario races --for 2s --faults none --sim --seed 1 --headless --json -- {lay_out(2020)}", 0, variants="burst")
+    assert int(re.search(r'"all_messages":\{"sent":(\d+)', output)[1]) > 10000, output
+
+
 def a_shrunk_report_uses_the_terms_of_the_lab():
     output = orrery(f"try mit-raft-election --scenario contested --seeds 30 --record shrunk.orr -- {lay_out(2025)}", 1, variants="bug-votes-twice")
     expect(r"the test has [35] nodes.*was the leader of term \d+, according to GetState", output)
@@ -178,7 +183,8 @@ def cases():
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
     for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
-                 a_warning_adds_seeds, a_warning_is_explained_once, a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
+                 a_warning_adds_seeds, a_warning_is_explained_once, a_burst_of_rpcs_is_no_failure,
+                 a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
                  unwritten_parts_are_named, bad_input_is_refused, a_raft_that_does_not_build_for_wasi_runs_natively,
                  the_cause_is_named_if_orrery_cannot_run_a_raft):
         yield test.__name__.replace("_", " "), test, ()

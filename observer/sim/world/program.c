@@ -125,7 +125,8 @@ static void stop_step(struct program_step *s, enum step_end end, const char *why
 
 /* Stops the program if it sends too many messages or fires too many timers in one simulated second.
  * The message limit is generous, because in a correct program one client request or timer may make
- * every node message every other, and a request may need a few messages for each of its keys. */
+ * every node message every other, and a request may need a few messages for each of its keys. A
+ * solution of MIT's Raft lab may fail only by its interface, so it is never blamed for a storm. */
 static void enforce_traffic_limits(struct sim_node *n, struct bytes input, struct program_step *s)
 {
     struct world *w = n->world;
@@ -143,7 +144,8 @@ static void enforce_traffic_limits(struct sim_node *n, struct bytes input, struc
     *(input.len == 0 || is_request ? &t->prompted : &t->reactions) += sent;
     uint64_t round = 20 + 2 * nodes * nodes;
     if (t->reactions > REACTIONS_ALLOWED + (t->prompted + t->prompted_before) * round +
-                           (t->items + t->items_before) * REACTIONS_PER_ITEM)
+                           (t->items + t->items_before) * REACTIONS_PER_ITEM &&
+        !has_setting(w, "workload=mit-raft"))
         stop_step(
             s, STEP_STOPPED,
             "is part of a message storm, in which messages cause further messages without end. "

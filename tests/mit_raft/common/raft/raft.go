@@ -13,7 +13,10 @@ import (
 	"time"
 )
 
-const nobody = -1
+const (
+	nobody            = -1
+	firstFinalCommand = 1000000 // From this command on, Orrery no longer delays goroutines.
+)
 
 var variants = strings.Fields(os.Getenv("RAFT_VARIANTS"))
 
@@ -132,6 +135,11 @@ func (rf *Raft) Start(command interface{}) (index, term int, leads bool) {
 			rf.Log = append(rf.Log, Entry{term, command})
 			rf.persist()
 			rf.broadcast()
+			if number, _ := command.(int); has("burst") && number >= firstFinalCommand {
+				for sender := 0; sender < 40; sender++ {
+					go rf.burst((rf.me+1)%len(rf.peers), term)
+				}
+			}
 		}
 	})
 	return index, term, leads

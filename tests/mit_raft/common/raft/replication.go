@@ -48,6 +48,13 @@ func (rf *Raft) replicate(server int, args AppendArgs) {
 	})
 }
 
+// burst repeats one heartbeat as fast as the replies arrive, which is wasteful but safe.
+func (rf *Raft) burst(server, term int) {
+	for i := 0; i < 200; i++ {
+		rf.replicate(server, AppendArgs{Term: term})
+	}
+}
+
 func (rf *Raft) countReplicas(index int) {
 	replicas := 1
 	for _, match := range rf.match {
