@@ -15,16 +15,16 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ORRERY, PART = os.path.abspath(sys.argv[1]), sys.argv[2]
 QUICK = r"passes \((pre-vote|event-loop)|one-election|never-backs-up|bounds|withholds|forgets|unsaved|wrong guess|under-lock|strict|bad input|unwritten"
-CORRECT = ["", "pre-vote no-op", "event-loop late-request", "polling logging"]
+CORRECT = ["", "pre-vote no-op", "event-loop late-request closes-vote", "polling logging"]
 # Each planted bug has a scenario that finds it, and a pattern of the report. {WORD} is the line with the comment WORD.
 FAILURES = [
     (2020, "bug-one-election", "election", "failover", "liveness: a connected majority had no leader for 5 s"),
     (2020, "bug-votes-twice", "election", "contested", r"n\d and n\d were both leaders of term"),
-    (2020, "bug-ignores-log", "log", "reordering", "applied another command at index"),
+    (2020, "bug-ignores-log", "log", "reordering", "applied a different command at index"),
     (2020, "bug-never-backs-up", "log", "reordering", "applied no new command within 10 s"),
     (2020, "bug-skips-bounds-check", "log", "reordering", r"(?s)index out of range.*raft/replication.go:\d+"),
-    (2020, "bug-truncates", "log", "reordering", r"applied another command at index.*{truncation} shortened the log"),
-    (2020, "bug-forgets-log", "persistence", "crashes", "applied another command at index"),
+    (2020, "bug-truncates", "log", "reordering", r"applied a different command at index.*{truncation} shortened the log"),
+    (2020, "bug-forgets-log", "persistence", "crashes", "applied a different command at index"),
     (2025, "bug-withholds-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next"),
     (2025, "bug-applies-under-lock", "snapshots", "lagging", r"(?s)did not return from \w+ within 10s.*{deadlock} \(chan send\)"),
 ]

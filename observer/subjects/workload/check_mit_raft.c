@@ -106,7 +106,7 @@ static void check_same_commands(struct run *r)
     if (second) {
         struct property *p = property_fail(
             r, PROPERTY_STATE_MACHINE,
-            "%s applied another command at index %" PRId64 " than %s had",
+            "%s applied a different command at index %" PRId64 " than %s did",
             phrase_node(r, second->node).text, second->index, phrase_node(r, first->node).text);
         property_explain(p, "A command that any server has sent on applyCh is committed, so no "
                             "server may ever send a different command with the same CommandIndex.");
@@ -157,8 +157,8 @@ static void check_elections_finish(struct run *r)
         struct property *p = property_fail(
             r, PROPERTY_LIVENESS, "a connected majority had no leader for %d s", ELECTION_S);
         property_explain(p,
-                         "From %s on, %s could reach each other, but GetState named none of them "
-                         "as the leader within the %d s that the lab allows.",
+                         "From %s on, %s could reach each other, but GetState named no leader "
+                         "among them within the %d s that the lab allows.",
                          phrase_time(since).text, phrase_group(r, period, period->majority).text,
                          ELECTION_S);
         property_cite_event(p, period->event);
@@ -196,7 +196,7 @@ static void check_time_limits(struct run *r)
     check_elections_finish(r);
     if (final_reads_are_fair(r, PROPERTY_LIVENESS))
         check_final_agreement(r);
-    property_pass(r, PROPERTY_LIVENESS, 1, "the servers kept the lab's time limits");
+    property_pass(r, PROPERTY_LIVENESS, 1, "the servers met the lab's time limits");
 }
 
 void mit_raft_check(struct run *r)

@@ -18,7 +18,8 @@ var (
 	// The lines that last changed the vote, raised commitIndex and shortened the log.
 	voteLine, commitLine, truncationLine string
 
-	votedTerm = unknown // The term in which the server was seen to cast its current vote.
+	initialVote int       // The value of votedFor when Make returned.
+	votedTerm   = unknown // The term in which the server was seen to cast its current vote.
 	// The number of running RPC handlers for each calling server, and how many of them concern votes.
 	handlersFor, voteHandlersFor = map[int]int{}, map[int]int{}
 )
@@ -30,7 +31,7 @@ func readVariables() variables {
 func beginWatching() {
 	watching = true
 	assigned = readVariables()
-	observed, lastSaved = assigned, assigned
+	observed, lastSaved, initialVote = assigned, assigned, assigned.vote
 }
 
 // warn reports every occurrence, because Orrery aims a partition at each one.
@@ -75,6 +76,8 @@ func noteSave() {
 
 func isServer(number int) bool { return 0 <= number && number < len(names) }
 
+func meansNoVote(vote int) bool { return vote < 0 || vote == initialVote && !isServer(vote) }
+
 func checkVote(now variables) {
 	if now.term != observed.term {
 		votedTerm = unknown
@@ -87,7 +90,7 @@ func checkVote(now variables) {
 	if requested || isServer(now.vote) && now.vote != me && handlersFor[now.vote] == 0 {
 		voteGuess.test(requested)
 	}
-	if votedTerm == now.term && isServer(observed.vote) && (requested || !isServer(now.vote)) {
+	if votedTerm == now.term && isServer(observed.vote) && (requested || meansNoVote(now.vote)) {
 		change := fmt.Sprintf("cleared the vote for %s", names[observed.vote])
 		if requested {
 			change = fmt.Sprintf("changed the vote from %s to %s", names[observed.vote], names[now.vote])
@@ -115,7 +118,8 @@ func checkTruncation(now variables, log []entry) {
 	}
 	warn(truncationLine, fmt.Sprintf("shortened the log from length %d to %d without a conflict", had, kept),
 		"A follower may delete entries only if they conflict with the leader's. A request that arrives late "+
-			"must not remove entries that a newer request has added.", &termGuess, &logGuess)
+			"must not remove entries that a newer request has added. The course's tester seldom delays "+
+			"requests, so it may not notice this.", &termGuess, &logGuess)
 }
 
 func checkCommit(now variables) {

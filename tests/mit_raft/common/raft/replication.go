@@ -79,6 +79,9 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *AppendReply) {
 		if has("bug-clears-vote") {
 			rf.VotedFor = nobody // cleared vote
 		}
+		if has("closes-vote") {
+			rf.VotedFor = len(rf.peers) // No candidate can get the vote for this term anymore.
+		}
 		if args.Snapshot != nil && args.PrevIndex > rf.commitIndex {
 			rf.compact(args.PrevIndex, args.PrevTerm, args.Snapshot)
 			rf.commit(args.PrevIndex)
