@@ -54,6 +54,7 @@ static void free_checker(void *checker)
     kafka_forget_external_results(c);
     free(c->partitions);
     free(c->joined);
+    buf_free(&c->unclean_permissions);
     free(c->clients);
     free(c->keys);
     free(c);

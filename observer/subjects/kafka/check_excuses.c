@@ -7,11 +7,8 @@
 #include "base/wire.h"
 
 #include <string.h>
-#include <strings.h>
 
-enum { VIEW_BODY = 1, REQUEST_BODY = 4 }; /* The field numbers in orrery.View and Request. */
-enum { API_KEY_AT = 4 };                  /* The key follows a request's length. */
-enum { CREATE_TOPICS = 19, ALTER_CONFIGS = 33, ELECT_LEADERS = 43, INCREMENTAL_ALTER_CONFIGS = 44 };
+enum { VIEW_BODY = 1 }; /* The field number in orrery.View. */
 
 static const char unsynced[] =
     "Kafka acknowledges before it syncs, and a power or disk failure hit the in-sync replicas";
@@ -26,60 +23,6 @@ static const struct loss lost_by_election = {
      "an unclean election chose a replica that was not in sync"},
     "",
     "acknowledged record"};
-
-/* The brokers and the topics spell the name of the setting differently. */
-static bool enables_unclean_elections(const char *name, const char *value)
-{
-    return strncmp(name, "unclean", strlen("unclean")) == 0 && strcasecmp(value, "true") == 0;
-}
-
-static bool settings_allow_unclean(Orrery__KeyValue *const *settings, size_t n)
-{
-    bool allows = false;
-    for (size_t i = 0; i < n; i++)
-        allows |= enables_unclean_elections(settings[i]->key, settings[i]->value);
-    return allows;
-}
-
-static bool command_allows_unclean(struct bytes payload)
-{
-    Orrery__Order *m = orrery__order__unpack(NULL, payload.len, payload.base);
-    bool allows = false;
-    for (size_t i = 0; m && i < m->n_words; i++) {
-        const char *equals = strchr(m->words[i], '=');
-        allows |= equals && enables_unclean_elections(m->words[i], equals + 1);
-    }
-    orrery__order__free_unpacked(m, NULL);
-    return allows;
-}
-
-/* An event may hold only the start of a request, so the type of the request has to suffice. */
-static bool request_may_allow_unclean(struct bytes frame)
-{
-    const int key =
-        frame.len < API_KEY_AT + 2 || frame.base[API_KEY_AT] ? -1 : frame.base[API_KEY_AT + 1];
-    return key == CREATE_TOPICS || key == ALTER_CONFIGS || key == ELECT_LEADERS ||
-           key == INCREMENTAL_ALTER_CONFIGS;
-}
-
-void kafka_note_unclean_permission(struct kafka_check *c, const struct entry *e)
-{
-    const struct bytes payload = e->head.payload;
-    if (e->head.body == ORRERY__EVENT__BODY_START) {
-        const Orrery__Instance *broker =
-            witness_instance(check_witness(c->check, e->node), "kafka");
-        c->unclean_allowed |=
-            broker && settings_allow_unclean(broker->settings, broker->n_settings);
-    } else if (e->head.body == ORRERY__EVENT__BODY_SETTING) {
-        Orrery__Setting *m = orrery__setting__unpack(NULL, payload.len, payload.base);
-        c->unclean_allowed |= m && settings_allow_unclean(m->settings, m->n_settings);
-        orrery__setting__free_unpacked(m, NULL);
-    } else if (e->head.body == ORRERY__EVENT__BODY_ORDER) {
-        c->unclean_allowed |= command_allows_unclean(payload);
-    } else if (e->head.body == ORRERY__EVENT__BODY_REQUEST) {
-        c->unclean_allowed |= request_may_allow_unclean(wire_bytes(payload, REQUEST_BODY));
-    }
-}
 
 void kafka_forget_acks(struct partition_model *s, bool by_election)
 {
@@ -122,10 +65,13 @@ void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, 
         int64_t kept_end = last->from > log_end ? last->from : log_end;
         const uint64_t count = (uint64_t)(last->end - kept_end);
         struct finding *f = check_find(c->check, "kafka", "confirmed");
-        if (lost == &lost_by_election) /* The narrator reports this loss, with its causes. */
+        if (lost != &lost_by_election)
+            check_excuse_loss(c->check, f, (struct excused_loss){lost, count, s->leader});
+        else if (kafka_allows_unclean(c, s)) /* The narrator reports this loss, with its causes. */
             finding_excuse(f, &lost->excuse, count);
         else
-            check_excuse_loss(c->check, f, (struct excused_loss){lost, count, s->leader});
+            finding_unknown(f, "an unclean election lost acknowledged records, and the events do "
+                               "not show whether it was allowed");
         last->end = kept_end;
         s->n_acked_ranges -= last->from == last->end;
     }

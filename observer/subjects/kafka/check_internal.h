@@ -193,7 +193,9 @@ struct kafka_check {
     uint32_t n_endings;
     /* True if the workers' committed offsets moved backward, so duplicate results are expected. */
     bool rewound;
-    bool unclean_allowed; /* True once the user may have allowed an unclean election. */
+    bool unclean_everywhere; /* True once the user has allowed unclean elections for all topics. */
+    struct buf unclean_permissions; /* The topics and partitions that have their own permission. */
+    bool missed_inputs; /* True if the user may have given a permission that no event shows. */
 };
 
 struct finding *kafka_count_check(struct kafka_check *c, const char *invariant);
@@ -223,12 +225,15 @@ void kafka_remember_acked_range(struct partition_model *s, int64_t from, int64_t
 void kafka_count_lost_records(struct kafka_check *c, struct partition_model *s, int64_t log_end);
 void kafka_read_log_ends(struct kafka_check *c, const struct entry *view);
 void kafka_excuse_unknown_log_ends(struct kafka_check *c); /* Call this at the end of the run. */
-void kafka_note_unclean_permission(struct kafka_check *c, const struct entry *e);
 /* Excuses the new leader for lacking records, after an unclean election or else a power failure. */
 void kafka_forget_acks(struct partition_model *s, bool by_election);
 void kafka_excuse_removed_replicas(struct kafka_check *c);
 /* Returns `after_loss`. If it is true, the invariant's verdict mentions one more unchecked case. */
 bool kafka_skips_check(struct kafka_check *c, const char *invariant, bool after_loss);
+
+/* The functions below track where unclean elections are allowed. See check_unclean.c. */
+void kafka_note_unclean_permission(struct kafka_check *c, const struct entry *e);
+bool kafka_allows_unclean(const struct kafka_check *c, const struct partition_model *s);
 
 /* The functions below check log compaction. See check_table.c. */
 void kafka_table_begin_batch(struct partition_model *s, uint32_t node, const Kafka__Appended *m);

@@ -294,7 +294,7 @@ void kafka_on_leader_change(struct kafka_check *c, const struct entry *e, const 
     s->epoch = m->epoch;
     s->leader = m->leader;
     s->forked = s->forked || !m->clean;
-    const bool by_election = !m->clean && c->unclean_allowed;
+    const bool by_election = !m->clean && (c->missed_inputs || kafka_allows_unclean(c, s));
     if (by_election || is_unavoidable_loss(c, s))
         kafka_forget_acks(s, by_election);
     kafka_check_leader_log_start(c, e, s, may_have_lost_data(c, log));
