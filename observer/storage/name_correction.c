@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { WORDS_MAX = 8, WORD_LETTERS_MIN = 3, NAME_LETTERS_MIN = 5 };
+enum { WORDS_MAX = STUDENT_NAME_MAX / 2, WORD_LETTERS_MIN = 3, NAME_LETTERS_MIN = 5 };
 
 struct folded_name {
     char *words[WORDS_MAX];

@@ -7,7 +7,7 @@ import { parseRoute } from '../src/model/route';
 import { Session } from '../src/model/session.svelte';
 import { courses } from '../src/pages/courses';
 import { pathThrough, resumeCourse, resumeItem, suggestedLabs } from '../src/path/following';
-import { findItem, itemsOf } from '../src/path/items';
+import { breakARuleId, findItem, itemsOf } from '../src/path/items';
 import { isCore, Kind, nextItem, State, type Item } from '../src/path/path';
 import { currentSet } from '../src/task/problem-set.svelte';
 import { ChecklistSchema } from '../src/wire/gen/checklist_pb';
@@ -51,6 +51,11 @@ function follow(session: Session, first: string, state = State.DONE): string[] {
 }
 
 afterEach(() => (currentSet.value = undefined));
+
+it('knows the experiment Break a rule by the name that the program lists', () => {
+    const item = findItem(newLearner(), breakARuleId('raft'));
+    expect(parseRoute(item?.href ?? '')).toMatchObject({ page: 'lab', name: 'raft', rules: true });
+});
 
 describe('Continue', () => {
     it.each(courses)('reaches each core item of the course $id exactly once, in order', ({ id, labs }) => {
