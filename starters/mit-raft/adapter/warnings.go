@@ -18,8 +18,7 @@ var (
 	// The lines that last changed the vote, raised commitIndex and shortened the log.
 	voteLine, commitLine, truncationLine string
 
-	initialVote int       // The value of votedFor when Make returned.
-	votedTerm   = unknown // The term in which the server was seen to cast its current vote.
+	votedTerm = unknown // The term in which the server was seen to cast its current vote.
 	// The number of running RPC handlers for each calling server, and how many of them concern votes.
 	handlersFor, voteHandlersFor = map[int]int{}, map[int]int{}
 )
@@ -31,7 +30,7 @@ func readVariables() variables {
 func beginWatching() {
 	watching = true
 	assigned = readVariables()
-	observed, lastSaved, initialVote = assigned, assigned, assigned.vote
+	observed, lastSaved = assigned, assigned
 }
 
 // warn reports every occurrence, because Orrery aims a partition at each one.
@@ -76,8 +75,6 @@ func noteSave() {
 
 func isServer(number int) bool { return 0 <= number && number < len(names) }
 
-func meansNoVote(vote int) bool { return vote < 0 || vote == initialVote && !isServer(vote) }
-
 func checkVote(now variables) {
 	if now.term != observed.term {
 		votedTerm = unknown
@@ -90,7 +87,8 @@ func checkVote(now variables) {
 	if requested || isServer(now.vote) && now.vote != me && handlersFor[now.vote] == 0 {
 		voteGuess.test(requested)
 	}
-	if votedTerm == now.term && isServer(observed.vote) && (requested || meansNoVote(now.vote)) {
+	// Only a negative number clearly means that the server may vote again.
+	if votedTerm == now.term && isServer(observed.vote) && (requested || now.vote < 0) {
 		change := fmt.Sprintf("cleared the vote for %s", names[observed.vote])
 		if requested {
 			change = fmt.Sprintf("changed the vote from %s to %s", names[observed.vote], names[now.vote])

@@ -39,10 +39,12 @@ func (rf *Raft) replicate(server int, args AppendArgs) {
 		if rf.observeTerm(reply.Term); rf.CurrentTerm != args.Term {
 			return
 		}
+		// A follower that truncates its log may need entries again that it has acknowledged.
+		isMissing := reply.Retry > rf.match[server] || has("bug-truncates")
 		if end := args.PrevIndex + len(args.Entries); reply.Success && end > rf.match[server] {
 			rf.match[server], rf.next[server] = end, end+1
 			rf.countReplicas(end)
-		} else if !reply.Success && reply.Retry > rf.match[server] && !has("bug-never-backs-up") {
+		} else if !reply.Success && isMissing && !has("bug-never-backs-up") {
 			rf.next[server] = reply.Retry
 		}
 	})
