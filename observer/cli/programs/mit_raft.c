@@ -5,6 +5,7 @@
 
 #include "base/must.h"
 #include "cluster/installed.h"
+#include "history/words.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -94,16 +95,14 @@ int mit_raft_open(struct assignments *list, const char *name, const char *const 
 /* The checker words a warning as "on NODE, FILE:LINE ...". */
 bool mit_raft_remember_warning(const char *warning)
 {
-    static char places[1024] = " ";
-    char place[100], word[sizeof place + 2];
+    static struct words places;
+    char place[100];
     if (sscanf(warning, "on %*s %99s", place) != 1)
         return true;
-    (void)snprintf(word, sizeof word, " %s ", place);
-    if (strstr(places, word))
-        return false;
-    const size_t used = strlen(places);
-    (void)snprintf(places + used, sizeof places - used, "%s ", place);
-    return true;
+    if (!places.all)
+        words_init(&places);
+    const uint32_t known = places.n;
+    return words_add(&places, bytes_str(place)) >= known;
 }
 
 /* Only a crash can reveal an unsaved vote. Late requests provoke the other warnings, and an aimed
