@@ -113,6 +113,12 @@ def a_warning_adds_seeds():
     assert output.count("Warning:") == 1, output
 
 
+def start_may_take_an_integer():
+    raft = lay_out(2020)
+    edit(raft / "raft.go", r"Start\(command interface\{\}\)(.*?\{)", r"Start(value int)\1 var command interface{} = value")
+    orrery(f"try mit-raft-log --scenario agreement --for 1s --faults none --seeds 1 -- {raft}", 0)
+
+
 def a_warning_is_explained_once():
     output = orrery(f"try mit-raft-election --seeds 1 --for 2s --faults none -- {lay_out(2020)}", 0, variants="bug-clears-vote")
     assert (output.count("Warning:"), output.count("This may be harmless")) == (2, 1), output
@@ -183,7 +189,7 @@ def cases():
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
     for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
-                 a_warning_adds_seeds, a_warning_is_explained_once, a_burst_of_rpcs_is_no_failure,
+                 a_warning_adds_seeds, a_warning_is_explained_once, a_burst_of_rpcs_is_no_failure, start_may_take_an_integer,
                  a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run,
                  unwritten_parts_are_named, bad_input_is_refused, a_raft_that_does_not_build_for_wasi_runs_natively,
                  the_cause_is_named_if_orrery_cannot_run_a_raft):

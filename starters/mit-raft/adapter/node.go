@@ -159,18 +159,18 @@ var (
 )
 
 func hasSignatureOfStart(method reflect.Type) bool {
-	return method.NumIn() == 1 && method.In(0).Kind() == reflect.Interface && method.In(0).NumMethod() == 0 &&
+	return method.NumIn() == 1 && reflect.TypeOf(0).AssignableTo(method.In(0)) &&
 		method.NumOut() == 3 && method.Out(2).Kind() == reflect.Bool
 }
 
-// findStart also accepts a renamed Start, if no other method has its signature.
+// findStart also accepts a renamed Start, if no other method takes any command and has its results.
 func findStart(server reflect.Value) reflect.Value {
+	if method := server.MethodByName("Start"); method.IsValid() && hasSignatureOfStart(method.Type()) {
+		return method
+	}
 	var candidates []reflect.Value
 	for i := 0; i < server.NumMethod(); i++ {
-		if method := server.Method(i); hasSignatureOfStart(method.Type()) {
-			if server.Type().Method(i).Name == "Start" {
-				return method
-			}
+		if method := server.Method(i); hasSignatureOfStart(method.Type()) && method.Type().In(0).Kind() == reflect.Interface {
 			candidates = append(candidates, method)
 		}
 	}
