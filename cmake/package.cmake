@@ -14,7 +14,7 @@ add_custom_command(
     VERBATIM)
 add_custom_target(generated_help ALL DEPENDS ${generated_help}/orrery.1)
 
-install(DIRECTORY labs assignments DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
+install(DIRECTORY labs assignments adapters DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(DIRECTORY starters DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY ${ORRERY_PAGE_DIR}/data DESTINATION ${CMAKE_INSTALL_DATADIR}/orrery)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)

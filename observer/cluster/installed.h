@@ -6,8 +6,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Writes the absolute path of "labs", "assignments", "starters" or "data". In a browser, these
- * folders are at the root. */
+/* Writes the absolute path of "labs", "assignments", "starters", "adapters" or "data". In a
+ * browser, these folders are at the root. */
 void installed_folder(const char *name, char *out, size_t size);
 /* Writes the path of the user's folder for downloaded data, which may not exist yet. Returns false
  * if the user has no home folder. */

@@ -27,7 +27,7 @@ has_files() { # FOLDER
     done
     # Every file must be world-readable and in an expected location.
     find "$1" ! -perm -a+r -print | grep . && missing=1
-    find "$1" -type f | grep -vE '/(bin/orrery(-node|-native)?|share/(orrery/(labs|assignments|data|starters)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
+    find "$1" -type f | grep -vE '/(bin/orrery(-node|-native)?|share/(orrery/(labs|assignments|adapters|data|starters)|man/man1|bash-completion|zsh|fish|doc/orrery)/.*)$' && missing=1
     return "$missing"
 }
 

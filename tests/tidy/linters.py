@@ -83,11 +83,11 @@ def check_types(root):
 
 
 def check_go(root):
-    """Formats and vets the modules in starters. Other Go files become packages only when a test copies them."""
+    """Formats and vets the modules in starters and adapters. Other Go files become packages only when a test copies them."""
     if not shutil.which("go"):
         yield "go is not here: apt-get install golang-go"
         return
-    for module in sorted(pathlib.Path(root).glob("starters/*/go.mod")):
+    for module in sorted(path for top in ("starters", "adapters") for path in pathlib.Path(root).glob(f"{top}/*/go.mod")):
         folder = os.path.relpath(module.parent, root)
         unformatted = subprocess.run(["gofmt", "-l", folder], cwd=root, capture_output=True, text=True, check=False)
         for path in unformatted.stdout.splitlines():

@@ -1,4 +1,4 @@
-/* The mit-raft workload drives the adapter in starters/mit-raft. Each request makes the adapter
+/* The mit-raft workload drives the adapter in adapters/mit. Each request makes the adapter
  * call a method of the lab's interface. In the end, the clients keep asking every server whether it
  * has applied a new command, for as long as the lab's handout allows. */
 #include "clients.h"

@@ -1,5 +1,5 @@
 /* Tests an unchanged solution of MIT 6.5840's Raft, kvraft or shardkv lab. The parts are
- * assignments in starters/mit-raft/parts. They are not listed with the others, because they have no
+ * assignments in adapters/mit/parts. They are not listed with the others, because they have no
  * starter program and no statement of their own. */
 #ifndef ORRERY_CLI_PROGRAMS_MIT_RAFT_H
 #define ORRERY_CLI_PROGRAMS_MIT_RAFT_H

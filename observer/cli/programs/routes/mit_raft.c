@@ -24,9 +24,9 @@ static const char *find_obstacle(void)
 
 static int run_builder(const char *folder)
 {
-    char starters[PATH_MAX], script[PATH_MAX + 30];
-    installed_folder("starters", starters, sizeof starters);
-    (void)snprintf(script, sizeof script, "%s/mit-raft/compile.sh", starters);
+    char adapters[PATH_MAX], script[PATH_MAX + 30];
+    installed_folder("adapters", adapters, sizeof adapters);
+    (void)snprintf(script, sizeof script, "%s/mit/compile.sh", adapters);
     char **command = argv_concat((const char *[]){"bash", script, folder, NULL}, NULL, 0);
     if (isatty(STDERR_FILENO))
         (void)fputs("Building your solution...\n", stderr);

@@ -1,4 +1,4 @@
-/* Builds a solution of one of MIT's labs together with the adapter in starters/mit-raft. */
+/* Builds a solution of one of MIT's labs together with the adapter in adapters/mit. */
 #ifndef ORRERY_CLI_PROGRAMS_ROUTES_MIT_RAFT_H
 #define ORRERY_CLI_PROGRAMS_ROUTES_MIT_RAFT_H
 
@@ -17,7 +17,7 @@ struct mit_raft_progress {
     char advice[400];  /* Names a line that makes tests slow, or is empty. */
 };
 
-/* Builds the solution and watches a trial run of it (see starters/mit-raft/adapter/trial.go).
+/* Builds the solution and watches a trial run of it (see adapters/mit/adapter/trial.go).
  * Returns false and sets `why` if the build fails. */
 bool mit_raft_try_out(const char *folder, struct mit_raft_progress *progress, char *why,
                       size_t why_size);
