@@ -2,7 +2,6 @@
 #include "session/session_internal.h"
 #include "session/shared.h"
 
-#include "base/hash.h"
 #include "base/must.h"
 #include "base/wire.h"
 #include "cluster/command.h"
@@ -14,14 +13,6 @@
 /* At most SHUTDOWN_EVENTS_MAX events follow the shutdown command in a run that is small enough to
  * share. */
 enum { SHUTDOWN_EVENTS_MAX = 2 * SHARED_NODES_MAX, OPERATOR_COMMAND = 3 };
-
-uint64_t shared_hash_event(uint64_t hash, const struct entry *e)
-{
-    bool counts = e->head.body != ORRERY__EVENT__BODY_START &&
-                  (e->node != 0 || e->head.body != ORRERY__EVENT__BODY_OPERATOR);
-    hash = hash_word(hash, (uint64_t)e->node << 32 | e->boot);
-    return counts ? hash_bytes(hash, e->event) : hash;
-}
 
 struct link_builder {
     Orrery__SharedRun run;

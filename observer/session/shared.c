@@ -1,6 +1,7 @@
 #include "session/shared.h"
 
 #include "base/crc32c.h"
+#include "base/hash.h"
 #include "base/must.h"
 #include "cluster/command.h"
 #include "registry/version.h"
@@ -334,4 +335,12 @@ Orrery__SharedRun *shared_decode_link(const char *text, char *why, size_t why_si
         return m;
     orrery__shared_run__free_unpacked(m, NULL);
     return NULL;
+}
+
+uint64_t shared_hash_event(uint64_t hash, const struct entry *e)
+{
+    bool counts = e->head.body != ORRERY__EVENT__BODY_START &&
+                  (e->node != 0 || e->head.body != ORRERY__EVENT__BODY_OPERATOR);
+    hash = hash_word(hash, (uint64_t)e->node << 32 | e->boot);
+    return counts ? hash_bytes(hash, e->event) : hash;
 }

@@ -25,14 +25,20 @@ endforeach()
 set_source_files_properties(../storage/notebook.c TARGET_DIRECTORY observer_storage
                             PROPERTIES COMPILE_OPTIONS -Wno-gnu-statement-expression)
 
-# ./orrery test tab runs this module in Node.js to check the pinned seeds in WebAssembly.
+# ./orrery test tab runs this module in Node.js to check the pinned links in WebAssembly.
+add_executable(links.wasm EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/tab/links.c)
+target_include_directories(links.wasm PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(links.wasm PRIVATE warnings observer_sim observer_tab all_subjects)
+target_link_options(links.wasm PRIVATE ${link_options})
+
+# ./orrery bench site measures the simulator's speed with this module.
 add_executable(seeds.wasm EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/tab/seeds.c)
 target_link_libraries(seeds.wasm PRIVATE warnings observer_sim observer_tab all_subjects)
 target_link_options(seeds.wasm PRIVATE ${link_options})
 
-# The same command checks that DistilBERT's engine gives the same bits as in native code.
+# ./orrery test tab also checks that DistilBERT's engine gives the same bits as in native code.
 add_executable(transformer.wasm EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/tab/transformer.c)
 target_include_directories(transformer.wasm PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(transformer.wasm PRIVATE warnings observer_ml)
 target_link_options(transformer.wasm PRIVATE -O0 -Wl,-z,stack-size=1048576)
-add_dependencies(seeds.wasm transformer.wasm)
+add_dependencies(seeds.wasm links.wasm transformer.wasm)

@@ -252,7 +252,7 @@ class Catalog:
 
     def simulations(self) -> Iterator[Test]:
         for protocol in self.protocols:
-            sim: list[str | Path] = [self.orrery, "sim", protocol, "--edition", "latest", "--jobs", "1"]
+            sim: list[str | Path] = [self.orrery, "sim", protocol, "--jobs", "1"]
             total = self.seeds(protocol)
             first = max(1, total // 50)
             yield Test(f"sim/{protocol}/first-seeds", [*sim, "--seeds", str(first)], Suite.DEFAULT)
@@ -266,7 +266,7 @@ class Catalog:
                 suite = Suite.EXHAUSTIVE if words[0] in SLOW_FIGURES else Suite.EXTENDED
                 yield Test(f"sim/figure/{words[0]}", [self.orrery, "figure", *words], suite)
             for bug in self.unpinned_bugs(protocol):
-                command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--flaw", bug]
+                command = [*sim, "--seeds", str(SIM_SEEDS_TO_CATCH_A_BUG), "--first", "--bug", bug]
                 yield Test(f"sim/{protocol}/{bug}", command, Suite.DEFAULT, exit_code=1)
 
     def narration(self) -> Iterator[Test]:
@@ -457,15 +457,9 @@ class Catalog:
         node: list[str | Path] = ["node", "--no-warnings", "--no-turbo-fast-api-calls", self.root / "tests/tab/run.mjs"]
         for _ in self.find("tests/tab/transformer.c"):
             yield Test("tab/distilbert", [*node, self.build / "tab/observer/tab/transformer.wasm"], Suite.EXTENDED, needs=("tab",))
-        for protocol in self.protocols:
-            count = str(len(self.pinned(protocol, "seed")))
-            yield Test(
-                f"tab/{protocol}",
-                [*node, self.build / "tab/observer/tab/seeds.wasm", protocol, count],
-                Suite.EXTENDED,
-                needs=("tab",),
-                same_lines_as=["sed", "-n", "s/^seed //p", self.root / f"tests/sim/{protocol}.txt"],
-            )
+        for file in self.find("tests/sim/links/*.txt"):
+            command = [*node, self.build / "tab/observer/tab/links.wasm", *file.read_text().splitlines()]
+            yield Test(f"tab/{file.stem}", command, Suite.EXTENDED, needs=("tab",))
 
     def fuzzers(self) -> Iterator[Test]:
         for source in self.find("tests/fuzz/fuzz_*.c"):
@@ -482,7 +476,7 @@ class Catalog:
         for protocol in self.protocols:
             for part, suite, most in (("first", Suite.EXTENDED, SIM_SEEDS_SANITIZED_IN_CI), ("all", Suite.EXHAUSTIVE, SIM_SEEDS_SANITIZED)):
                 seeds = min(self.seeds(protocol) // 20 + 1, most)
-                sim = ["sim", protocol, "--edition", "latest", "--jobs", "1", "--seeds", str(seeds), "--verbose"]
+                sim = ["sim", protocol, "--jobs", "1", "--seeds", str(seeds), "--verbose"]
                 yield Test(
                     f"sanitize/sim/{protocol}/{part}-seeds",
                     [self.build / "sanitize/bin/orrery", *sim],

@@ -1,6 +1,4 @@
 /* Each line of tests/sim/PROTOCOL.txt pins one property of that protocol's simulations:
- *   seed 1 516c6cd2756212bb                   The events of this seed have this hash.
- *   edition 5 seed 1 0d1c3f6b1e0a9c47         The same, with `--edition 5`.
  *   flaw short-timeout heartbeat/accuracy 10  A listed invariant catches this injected bug in at
  *                                             least two of this many seeds.
  *   seeds 1000                                `./orrery test sim` runs this many, not 500.

@@ -8,7 +8,7 @@
 
 #include "core/registry.h"
 #include "sim/campaign/trial.h"
-#include "sim/pinned.h"
+#include "sim/pinned_link.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -16,12 +16,13 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { TWICE = 4, PINNED = 8, PINNED_PER_EDITION = 4, FIRST_PINNED_EDITION = 5 };
+/* Raise this with each release, so that ORRERY_REWRITE=1 cannot change that release's hashes. */
+enum { LAST_RELEASED_EDITION = 10 };
+enum { TWICE = 4 };
 
-static struct outcome run_edition(const char *protocol, uint32_t edition, uint64_t seed,
-                                  const char *recording)
+static struct outcome run(const char *protocol, uint64_t seed, const char *recording)
 {
-    struct trial_wish wish = {.protocol = protocol, .edition = edition};
+    struct trial_wish wish = {.protocol = protocol};
     struct trial_watch watch = {.recording = recording};
     struct trial t;
     struct outcome o;
@@ -31,11 +32,6 @@ static struct outcome run_edition(const char *protocol, uint32_t edition, uint64
         fail_msg("%s", why);
     trial_free(&t);
     return o;
-}
-
-static struct outcome run(const char *protocol, uint64_t seed, const char *recording)
-{
-    return run_edition(protocol, 0, seed, recording);
 }
 
 static void same_seed_same_events(void **state)
@@ -53,21 +49,6 @@ static void same_seed_same_events(void **state)
         }
 }
 
-/* The lines that pin a seed's hash, or all others; to be freed. */
-static char *read_pinned(const char *protocol, bool seeds)
-{
-    char line[PINNED_LINE_MAX];
-    struct buf lines = {0};
-    FILE *f = fopen(pinned_path(protocol), "r");
-    while (f && fgets(line, sizeof line, f))
-        if ((strncmp(line, "seed ", 5) == 0 || strncmp(line, "edition ", 8) == 0) == seeds)
-            buf_printf(&lines, "%s", line);
-    buf_printf(&lines, "%c", 0);
-    if (f)
-        (void)fclose(f);
-    return (char *)lines.base;
-}
-
 /* Who looks on changes nothing. */
 static void recording_changes_nothing(void **state)
 {
@@ -83,43 +64,68 @@ static void recording_changes_nothing(void **state)
     unlink(path);
 }
 
-/* The same hashes in every build: release, sanitizers, another compiler. They are published, so a
- * change to the events needs a new edition. See CONTRIBUTING.md. */
+/* Replays one link in every edition, and appends its line with the current hashes to `lines`.
+ * Returns whether the hashes are as pinned, apart from those that `rewrite` may change. */
+static bool check_link(const char *protocol, const char *line, bool rewrite, struct buf *lines)
+{
+    const struct pinned_link link = pinned_link_parse(line);
+    bool same = true;
+    uint64_t previous = 0;
+    for (uint32_t edition = trial_first_edition(protocol); edition <= EDITION; edition++) {
+        const bool released = edition <= LAST_RELEASED_EDITION;
+        if (released && !link.hashes[edition])
+            continue;
+        const uint64_t hash = pinned_link_replay(&link, edition);
+        if (hash != previous)
+            buf_printf(lines, "%u=%016" PRIx64 " ", edition, hash);
+        previous = hash;
+        if (hash != link.hashes[edition] && (released || !rewrite)) {
+            print_message("%s, %s edition %u: the hash %016" PRIx64 " is now %016" PRIx64 "\n",
+                          protocol, released ? "released" : "unreleased", edition,
+                          link.hashes[edition], hash);
+            same = false;
+        }
+    }
+    buf_printf(lines, "%s\n", link.text);
+    return same && previous;
+}
+
+static bool check_links(const char *protocol, bool rewrite)
+{
+    char path[600], *line = NULL;
+    size_t capacity = 0;
+    struct buf lines = {0};
+    bool same = true;
+    (void)snprintf(path, sizeof path, "%s/tests/sim/links/%s.txt", ORRERY_SOURCE, protocol);
+    FILE *f = fopen(path, "r");
+    if (!f)
+        fail_msg("%s is missing; see \"Add tests\" in docs/protocols.md", path);
+    while (getline(&line, &capacity, f) > 0) {
+        line[strcspn(line, "\n")] = 0;
+        same &= check_link(protocol, line, rewrite, &lines);
+    }
+    (void)fclose(f);
+    assert_true(lines.len > 0);
+    if (rewrite && same) {
+        f = fopen(path, "w");
+        assert_non_null(f);
+        assert_int_equal(fwrite(lines.base, 1, lines.len, f), lines.len);
+        assert_int_equal(fclose(f), 0);
+    }
+    free(line);
+    buf_free(&lines);
+    return same;
+}
+
 static void hashes_are_pinned(void **state)
 {
     const char *rewrite = getenv("ORRERY_REWRITE");
-    bool changed = false;
+    bool same = true;
     (void)state;
-    for (uint32_t p = 0; registry_at(p); p++) {
-        const char *protocol = registry_at(p)->name;
-        char *others = read_pinned(protocol, false), *pinned = read_pinned(protocol, true);
-        struct buf now = {0};
-        for (uint64_t seed = 1; seed <= PINNED; seed++)
-            buf_printf(&now, "seed %" PRIu64 " %016" PRIx64 "\n", seed,
-                       run(protocol, seed, NULL).hash);
-        const uint32_t added = trial_first_edition(protocol);
-        for (uint32_t edition = added > FIRST_PINNED_EDITION ? added : FIRST_PINNED_EDITION;
-             edition <= EDITION; edition++)
-            for (uint64_t seed = 1; seed <= PINNED_PER_EDITION; seed++)
-                buf_printf(&now, "edition %u seed %" PRIu64 " %016" PRIx64 "\n", edition, seed,
-                           run_edition(protocol, edition, seed, NULL).hash);
-        buf_printf(&now, "%c", 0);
-        if (rewrite && *rewrite == '1') {
-            FILE *f = fopen(pinned_path(protocol), "w");
-            assert_non_null(f);
-            (void)fprintf(f, "%s%s", others, (const char *)now.base);
-            (void)fclose(f);
-        } else if (strcmp((const char *)now.base, pinned) != 0) {
-            print_message("now:\n%s\nin tests/sim/%s.txt:\n%s\n", (const char *)now.base, protocol,
-                          pinned);
-            changed = true;
-        }
-        buf_free(&now);
-        free(others);
-        free(pinned);
-    }
-    if (changed)
-        fail_msg("a published seed has a different hash; see \"Editions\" in CONTRIBUTING.md");
+    for (uint32_t p = 0; registry_at(p); p++)
+        same &= check_links(registry_at(p)->name, rewrite && *rewrite == '1');
+    if (!same)
+        fail_msg("a stored link has a different hash; see \"Editions\" in CONTRIBUTING.md");
 }
 
 int main(void)

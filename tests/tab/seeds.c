@@ -1,4 +1,4 @@
-/* Usage: seeds PROTOCOL COUNT. Prints the event hashes that tests/sim/PROTOCOL.txt pins. */
+/* Usage: seeds PROTOCOL COUNT. Simulates that many seeds for tests/bench/site.mjs. */
 #include "sim/campaign/trial.h"
 
 #include <inttypes.h>
