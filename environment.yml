@@ -9,8 +9,8 @@ dependencies:
   - libutf8proc
   - libuv>=1.44
   - libwebsockets
+  - libzip
   - lz4-c
-  - minizip
   - ncurses
   - ninja
   - nodejs>=18

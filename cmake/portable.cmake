@@ -2,7 +2,8 @@
 # this build's objects. Only the web server is compiled again, because it needs its own libwebsockets:
 # the distributions' builds load libuv support as a plugin, which a static program cannot do.
 set(ORRERY_WEBSOCKETS_SOURCE "" CACHE PATH "The sources of libwebsockets, which './orrery package' fetches")
-if(NOT EXISTS "${ORRERY_WEBSOCKETS_SOURCE}/CMakeLists.txt")
+set(ORRERY_LIBZIP_SOURCE "" CACHE PATH "The sources of libzip, which './orrery package' fetches")
+if(NOT EXISTS "${ORRERY_WEBSOCKETS_SOURCE}/CMakeLists.txt" OR NOT EXISTS "${ORRERY_LIBZIP_SOURCE}/CMakeLists.txt")
     return()
 endif()
 
@@ -22,6 +23,23 @@ ExternalProject_Add(static_websockets
                -DLWS_LIBUV_INCLUDE_DIRS=${UV_INCLUDE} -DLWS_LIBUV_LIBRARIES=${UV_ARCHIVE}
     INSTALL_COMMAND ""
     BUILD_BYPRODUCTS ${websockets}/lib/libwebsockets.a
+    EXCLUDE_FROM_ALL ON)
+
+# Debian ships no static libzip. This build leaves out the methods that Orrery refuses, so it needs only zlib.
+set(libzip ${portable}/libzip)
+find_path(ZLIB_INCLUDE zlib.h HINTS ${ZLIB_INCLUDE_DIRS} ${ZLIB_INCLUDEDIR} REQUIRED)
+find_library(ZLIB_ARCHIVE NAMES libz.a HINTS ${ZLIB_LIBRARY_DIRS} ${UV_LIBRARY_DIRS} REQUIRED)
+ExternalProject_Add(static_libzip
+    SOURCE_DIR ${ORRERY_LIBZIP_SOURCE}
+    BINARY_DIR ${libzip}
+    CMAKE_ARGS --no-warn-unused-cli -DCMAKE_BUILD_TYPE=Release -DCMAKE_C_COMPILER=${CMAKE_C_COMPILER}
+               -DCMAKE_POLICY_VERSION_MINIMUM=3.5 -DBUILD_SHARED_LIBS=OFF -DBUILD_TOOLS=OFF -DBUILD_REGRESS=OFF
+               -DBUILD_EXAMPLES=OFF -DBUILD_DOC=OFF -DBUILD_OSSFUZZ=OFF
+               -DENABLE_GNUTLS=OFF -DENABLE_MBEDTLS=OFF -DENABLE_OPENSSL=OFF -DENABLE_COMMONCRYPTO=OFF
+               -DENABLE_BZIP2=OFF -DENABLE_LZMA=OFF -DENABLE_ZSTD=OFF
+               -DZLIB_INCLUDE_DIR=${ZLIB_INCLUDE} -DZLIB_LIBRARY=${ZLIB_ARCHIVE}
+    INSTALL_COMMAND ""
+    BUILD_BYPRODUCTS ${libzip}/lib/libzip.a
     EXCLUDE_FROM_ALL ON)
 
 file(CONFIGURE OUTPUT ${portable}/name_services.c CONTENT [=[
@@ -57,15 +75,16 @@ function(portable_program name like folders)
     target_link_directories(${target} PRIVATE ${UV_LIBRARY_DIRS})
     target_link_options(${target} PRIVATE -static -s)
     target_link_libraries(${target} PRIVATE ${UV_ARCHIVE} protobuf-c zstd z lz4 snappy sodium yajl_s yaml
-                                            minizip utf8proc ncursesw tinfo stdc++ m)
+                                            utf8proc ncursesw tinfo stdc++ m)
 endfunction()
 
 file(GLOB web_sources CONFIGURE_DEPENDS observer/web/*.c)
 portable_program(orrery-node orrery-node "proto;node" node/main.c)
 portable_program(orrery observer_web "proto;node;observer" observer/main.c ${web_sources}
                  $<TARGET_OBJECTS:subject_table>)
-target_link_libraries(portable-orrery PRIVATE commit observer_page ${websockets}/lib/libwebsockets.a)
-add_dependencies(portable-orrery static_websockets)
+target_link_libraries(portable-orrery PRIVATE commit observer_page ${websockets}/lib/libwebsockets.a
+                                              ${libzip}/lib/libzip.a)
+add_dependencies(portable-orrery static_websockets static_libzip)
 # The launcher keeps its symbols, on which `orrery debug` sets breakpoints.
 add_executable(portable-orrery-native EXCLUDE_FROM_ALL $<TARGET_OBJECTS:native_objects>)
 set_target_properties(portable-orrery-native PROPERTIES OUTPUT_NAME orrery-native RUNTIME_OUTPUT_DIRECTORY ${portable})

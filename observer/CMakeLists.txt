@@ -35,7 +35,8 @@ add_custom_command(
 add_library(commit OBJECT ${commit_source})
 
 observer_module(registry)
-observer_module(timeline observer_registry node_base proto PkgConfig::ZSTD PkgConfig::UV)
+observer_module(output node_base)
+observer_module(timeline observer_output observer_registry node_base proto PkgConfig::ZSTD PkgConfig::UV)
 observer_module(history observer_timeline)
 observer_module(check observer_history observer_cluster node_codec m)
 observer_module(cluster observer_timeline)
@@ -104,11 +105,7 @@ if(ORRERY_TAB)
 endif()
 observer_module(terminal observer_timeline PkgConfig::NCURSES)
 observer_module(web observer_runs PkgConfig::WEBSOCKETS PkgConfig::SODIUM PkgConfig::ZLIB)
-observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page PkgConfig::YAJL)
-# Minizip's folder has a crypt.h that would hide the system's, so only one file searches it.
-target_link_libraries(observer_cli INTERFACE $<LINK_ONLY:PkgConfig::MINIZIP>)
-list(TRANSFORM MINIZIP_INCLUDE_DIRS PREPEND -isystem OUTPUT_VARIABLE minizip_includes)
-set_source_files_properties(cli/classroom/zip_reader.c PROPERTIES COMPILE_OPTIONS "${minizip_includes}")
+observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page PkgConfig::YAJL PkgConfig::LIBZIP)
 
 add_executable(orrery-observer main.c)
 set_target_properties(orrery-observer PROPERTIES OUTPUT_NAME orrery

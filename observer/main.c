@@ -3,6 +3,7 @@
 #include "base/exhausted.h"
 
 #include <malloc.h>
+#include <signal.h>
 #include <stdio.h>
 #include <unistd.h>
 
@@ -13,6 +14,11 @@ static void exit_out_of_memory(void)
     _exit(EXIT_BAD_USAGE);
 }
 
+static void ignore_signal(int number)
+{
+    (void)number;
+}
+
 int main(int argc, char **argv)
 {
     /* A huge block gets its own mapping, so only its used pages take memory. By default, glibc
@@ -20,5 +26,8 @@ int main(int argc, char **argv)
     mallopt(M_MMAP_THRESHOLD, 16 << 20);
     mallopt(M_TRIM_THRESHOLD, 32 << 20);
     memory_on_exhaustion(exit_out_of_memory);
+    /* A limit on file sizes then causes an ordinary write error. Unlike SIG_IGN, a handler is not
+     * inherited by the programs that Orrery starts. */
+    (void)signal(SIGXFSZ, ignore_signal);
     return cli_main(argc, argv);
 }

@@ -3,6 +3,8 @@
 #include "cluster/units.h"
 #include "cluster/wrap.h"
 #include "figure/inner.h"
+#include "figure/plot.h"
+#include "output/output.h"
 #include "registry/subject.h"
 
 #include <stdio.h>
@@ -69,6 +71,11 @@ int figure_command(int argc, char **argv)
         } else {
             name = argv[i];
         }
+    }
+    char why[600];
+    if (options.svg && !output_check(options.svg, &plot_kind, why, sizeof why)) {
+        (void)fprintf(stderr, "orrery: %s\n", why);
+        return 2;
     }
     const struct figure *f;
     for (size_t i = 0; name && (f = figure_at(i)) != NULL; i++)

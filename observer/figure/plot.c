@@ -1,8 +1,8 @@
 #include "figure/plot.h"
 
 #include "base/errors.h"
+#include "output/output.h"
 
-#include <errno.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -178,17 +178,18 @@ void plot_svg(const struct plot *p, struct buf *into)
     buf_printf(into, "</svg>\n");
 }
 
+const struct file_kind plot_kind = {
+    "an SVG plot", .prefix = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 "};
+
 int plot_write(const struct plot *p, const char *path)
 {
+    char why[600];
     struct buf svg = {0};
     plot_svg(p, &svg);
-    FILE *f = fopen(path, "w");
-    bool ok = f && fwrite(svg.base, 1, svg.len, f) == svg.len;
-    if (f && fclose(f) != 0)
-        ok = false;
+    bool ok = output_write(path, &plot_kind, buf_bytes(&svg), why, sizeof why);
     buf_free(&svg);
     if (ok)
         return 0;
-    (void)fprintf(stderr, "orrery: cannot write %s: %s\n", path, strerror(errno));
+    (void)fprintf(stderr, "orrery: %s\n", why);
     return ERROR_DISK_IO;
 }

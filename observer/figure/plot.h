@@ -33,5 +33,6 @@ struct plot {
 void plot_svg(const struct plot *p, struct buf *into);
 /* 0, or negative and a sentence on stderr. */
 int plot_write(const struct plot *p, const char *path);
+extern const struct file_kind plot_kind;
 
 #endif

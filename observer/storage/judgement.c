@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 #include "check/report.h"
+#include "output/output.h"
 #include "registry/version.h"
 #include "storage/paths.h"
 #include "timeline/schema/clean.h"
@@ -168,20 +169,10 @@ char *judgement_damage(const char *path, struct reading *r)
     return copy;
 }
 
-static bool write_all(int fd, struct bytes b)
-{
-    while (b.len > 0) {
-        ssize_t n = write(fd, b.base, b.len);
-        if (n <= 0)
-            return false;
-        b = bytes_of(b.base + n, b.len - (size_t)n);
-    }
-    return true;
-}
-
 void judgement_keep(const char *path, const Orrery__Judgement *j, const char *damage)
 {
-    char file[PATH_ROOM], fresh[PATH_ROOM + 8], room[PROGRAM_ROOM];
+    static const struct file_kind kind = {.access = OUTPUT_PRIVATE};
+    char file[PATH_ROOM], why[600], room[PROGRAM_ROOM];
     Orrery__JudgementKept kept = ORRERY__JUDGEMENT_KEPT__INIT;
     struct buf data = {0};
     if (!beside(path, file, sizeof file) || !mark(path, &kept, room))
@@ -191,13 +182,7 @@ void judgement_keep(const char *path, const Orrery__Judgement *j, const char *da
         kept.damage = (char *)(uintptr_t)damage;
     orrery__judgement_kept__pack(&kept,
                                  buf_extend(&data, orrery__judgement_kept__get_packed_size(&kept)));
-    snprintf(fresh, sizeof fresh, "%s.XXXXXX", file);
-    int fd = mkostemp(fresh, O_CLOEXEC);
-    bool ok = fd >= 0 && write_all(fd, buf_bytes(&data));
-    if (fd >= 0)
-        close(fd);
-    if (fd >= 0 && !(ok && rename(fresh, file) == 0))
-        unlink(fresh);
+    (void)output_write(file, &kind, buf_bytes(&data), why, sizeof why);
     buf_free(&data);
 }
 

@@ -223,32 +223,39 @@ static int compare(const void *one, const void *other)
     return order;
 }
 
-/* `known` is sorted on the way. */
-static bool add_unknown(const char *path, Orrery__NotebookEntry **known, size_t n_known,
-                        Orrery__NotebookEntry *const *others, size_t n, size_t *added, char *why,
-                        size_t why_size)
+static void keep_unknown(Orrery__Notebook *book, Orrery__NotebookEntry *const *known,
+                         size_t n_known, Orrery__NotebookEntry *const *others, size_t n)
 {
-    bool done = true;
-    qsort(known, n_known, sizeof(void *), compare);
-    for (size_t i = 0; done && i < n; i++) {
+    void **sorted = must_alloc(n_known + 1, sizeof(void *));
+    for (size_t i = 0; i < n_known; i++)
+        sorted[i] = known[i];
+    qsort(sorted, n_known, sizeof(void *), compare);
+    for (size_t i = 0; i < n; i++) {
         const Orrery__NotebookEntry entry = without_folder(others[i]);
-        if (bsearch(&others[i], known, n_known, sizeof(void *), compare))
-            continue;
-        done = notebook_add(path, &entry, why, why_size);
-        *added += done;
+        if (!bsearch(&others[i], sorted, n_known, sizeof(void *), compare))
+            notebook_keep_copy(book, &entry);
     }
-    return done;
+    free(sorted);
+}
+
+void notebook_merge(Orrery__Notebook *book, const Orrery__Notebook *other)
+{
+    keep_unknown(book, book->entries, book->n_entries, other->entries, other->n_entries);
+    keep_unknown(book, book->attempts, book->n_attempts, other->attempts, other->n_attempts);
 }
 
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,
                    size_t why_size)
 {
     Orrery__Notebook *book = notebook_read(path);
-    *added = 0;
-    bool done = add_unknown(path, book->entries, book->n_entries, other->entries, other->n_entries,
-                            added, why, why_size) &&
-                add_unknown(path, book->attempts, book->n_attempts, other->attempts,
-                            other->n_attempts, added, why, why_size);
+    size_t entry = book->n_entries, attempt = book->n_attempts;
+    bool done = true;
+    notebook_merge(book, other);
+    for (*added = 0; done && (entry < book->n_entries || attempt < book->n_attempts);
+         *added += done)
+        done = notebook_add(
+            path, entry < book->n_entries ? book->entries[entry++] : book->attempts[attempt++], why,
+            why_size);
     orrery__notebook__free_unpacked(book, NULL);
     return done;
 }

@@ -33,8 +33,10 @@ bool notebook_accepts(const Orrery__NotebookEntry *entry);
 bool notebook_add(const char *path, const Orrery__NotebookEntry *entry, char *why, size_t why_size);
 /* The notebook as a file for somebody else, without this machine's paths. To be freed. */
 char *notebook_text(const Orrery__Notebook *book);
-/* Adds those of another notebook's entries that it has not, and counts them. Their recordings lie
- * elsewhere, so only the files' names are kept. False as above. */
+/* Copies the entries of `other` that `book` lacks. Their recordings are on another machine, so only
+ * the files' names are kept. */
+void notebook_merge(Orrery__Notebook *book, const Orrery__Notebook *other);
+/* Does the same to the notebook at `path`, and counts the new entries. False as above. */
 bool notebook_join(const char *path, const Orrery__Notebook *other, size_t *added, char *why,
                    size_t why_size);
 

@@ -50,14 +50,14 @@ bool recording_path(const char *folder, const char *name, char *into, size_t siz
     return false;
 }
 
-/* Whoever writes one holds its lock, and writes nothing before that: an empty one is left alone, so
- * that its writer is not refused. */
+/* Whoever writes one holds its lock, and writes nothing before that: an empty one is not locked
+ * here, so that its writer is not refused. */
 bool recording_being_written(const char *path)
 {
     struct stat st;
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-    bool busy = fd >= 0 && fstat(fd, &st) == 0 &&
-                (st.st_size == 0 || (flock(fd, LOCK_SH | LOCK_NB) < 0 && errno == EWOULDBLOCK));
+    bool busy = fd >= 0 && fstat(fd, &st) == 0 && st.st_size > 0 &&
+                flock(fd, LOCK_SH | LOCK_NB) < 0 && errno == EWOULDBLOCK;
     if (fd >= 0)
         close(fd);
     return busy;

@@ -133,6 +133,60 @@ void student_drop_others(Orrery__Notebook *notebook)
     free(student);
 }
 
+/* The result of comparing one spelling of a name with the current student's names. */
+struct spelling {
+    char *name;
+    bool is_own;
+};
+
+struct spellings {
+    struct spelling *all;
+    size_t n;
+};
+
+static const struct spelling *find_spelling(const struct spellings *list, const char *name)
+{
+    for (size_t i = 0; i < list->n; i++)
+        if (strcmp(list->all[i].name, name) == 0)
+            return &list->all[i];
+    return NULL;
+}
+
+static size_t keep_own_entries(const struct spellings *list, Orrery__NotebookEntry **entries,
+                               size_t n)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < n; i++)
+        if (find_spelling(list, entry_owner(entries[i]))->is_own)
+            entries[kept++] = entries[i];
+        else
+            orrery__notebook_entry__free_unpacked(entries[i], NULL);
+    return kept;
+}
+
+void student_drop_classmates(Orrery__Notebook *notebook, const Orrery__Notebook *own,
+                             struct buf *dropped)
+{
+    struct spellings list = {0};
+    bool is_same_student = !*student_of(own) || student_is_known_as(own, student_of(notebook));
+    for (size_t i = 0; i < notebook->n_entries + notebook->n_attempts; i++) {
+        const char *name = entry_owner(notebook_at(notebook, i));
+        if (find_spelling(&list, name))
+            continue;
+        bool is_own = !*name || student_is_known_as(own, name) ||
+                      (is_same_student && student_is_known_as(notebook, name));
+        list.all = must_grow(list.all, list.n, list.n + 1, sizeof *list.all);
+        list.all[list.n++] = (struct spelling){must_copy(name), is_own};
+        if (!is_own)
+            buf_printf(dropped, "%s%s", dropped->len ? ", " : "", name);
+    }
+    notebook->n_entries = keep_own_entries(&list, notebook->entries, notebook->n_entries);
+    notebook->n_attempts = keep_own_entries(&list, notebook->attempts, notebook->n_attempts);
+    for (size_t i = 0; i < list.n; i++)
+        free(list.all[i].name);
+    free(list.all);
+}
+
 static bool write_name(const char *path, const char *student, bool claims, char *why,
                        size_t why_size)
 {

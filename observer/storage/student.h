@@ -3,6 +3,7 @@
 #ifndef ORRERY_STORAGE_STUDENT_H
 #define ORRERY_STORAGE_STUDENT_H
 
+#include "base/bytes.h"
 #include "storage/notebook.h"
 
 enum { STUDENT_NAME_MAX = 200 };
@@ -28,6 +29,10 @@ bool student_is_unnamed_work(const Orrery__NotebookEntry *entry);
 void student_list_others(const Orrery__Notebook *notebook, Orrery__Labs *into);
 /* Removes the work of other students, and their names, from a notebook in memory. */
 void student_drop_others(Orrery__Notebook *notebook);
+/* Keeps only unnamed work and that of the current student of `own`, also under their former names.
+ * Appends the other names to `dropped`. The two notebooks may be the same. */
+void student_drop_classmates(Orrery__Notebook *notebook, const Orrery__Notebook *own,
+                             struct buf *dropped);
 
 /* The functions below write to the notebook file. On failure, they return false and set
  * `why`. */

@@ -2,6 +2,7 @@
 
 #include "base/must.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <utf8proc.h>
 
@@ -16,11 +17,22 @@ static bool is_significant(utf8proc_int32_t point)
            (category <= UTF8PROC_CATEGORY_NO || category == UTF8PROC_CATEGORY_SO);
 }
 
+/* The meaning of the other bytes is unknown, so they are equal only to themselves. */
+static char *fold_ascii_only(const char *name)
+{
+    char *folded = must_copy(name), *end = folded;
+    for (const unsigned char *at = (const unsigned char *)name; *at; at++)
+        if (!isascii(*at) || isalnum(*at))
+            *end++ = (char)(isascii(*at) ? tolower(*at) : *at);
+    *end = 0;
+    return folded;
+}
+
 char *student_name_fold(const char *name)
 {
     utf8proc_uint8_t *text = utf8proc_NFKC_Casefold((const utf8proc_uint8_t *)name), *end = text;
     if (!text)
-        return must_copy(name);
+        return fold_ascii_only(name);
     utf8proc_int32_t point = 0;
     for (const utf8proc_uint8_t *at = text; *at;) {
         bool after_i = point == 'i';

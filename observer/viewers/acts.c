@@ -3,6 +3,7 @@
 #include "base/now.h"
 #include "base/wire.h"
 #include "cluster/units.h"
+#include "timeline/recording/record.h"
 #include "timeline/sentence.h"
 #include "viewers/redis_answer.h"
 
@@ -25,6 +26,10 @@ static void send_done(struct viewer *v, uint64_t ask, const char *sentence, uint
 {
     struct buf notice = {0}, outcome = {0};
     struct entry e;
+    /* An acknowledged command must be in the recording, even if the observer is killed next. */
+    struct recorder *recorder = timeline_recorder(v->of->timeline);
+    if (recorder)
+        recorder_settle(recorder);
     if (bytes_equal(reply, bytes_str("$-1\r\n"))) {
         buf_printf(&outcome, ". It returned no value");
     } else if (reply.len > 0) {

@@ -8,7 +8,7 @@ file                command:file
 
 # The packages of the libraries that cmake/portable.cmake links.
 bundled_libraries='libuv1-dev libprotobuf-c-dev libzstd-dev zlib1g-dev liblz4-dev libsnappy-dev libsodium-dev
-    libyajl-dev libyaml-dev libncurses-dev libminizip-dev libutf8proc-dev libwebsockets-dev'
+    libyajl-dev libyaml-dev libncurses-dev libzip-dev libutf8proc-dev libwebsockets-dev'
 
 debian_architecture() { # PROCESSOR
     case $1 in
@@ -38,8 +38,9 @@ fetch_sysroot() {
 # Builds the static programs, and sets `portable` to their folder. build_portable PROCESSOR
 build_portable() {
     local folder=$build
-    local -a options=(-DCMAKE_BUILD_TYPE=Release "-DORRERY_WEBSOCKETS_SOURCE=$build/sources/libwebsockets")
-    fetch_sources "$build/sources" libwebsockets
+    local -a options=(-DCMAKE_BUILD_TYPE=Release "-DORRERY_WEBSOCKETS_SOURCE=$build/sources/libwebsockets"
+        "-DORRERY_LIBZIP_SOURCE=$build/sources/libzip")
+    fetch_sources "$build/sources" libwebsockets libzip
     if [ "$1" != "$(uname -m)" ]; then
         folder=$build/$1
         need_packages "be built for $1" "crossbuild-essential-$(debian_architecture "$1") command:$1-linux-gnu-g++"

@@ -14,7 +14,7 @@ protobuf-compiler      command:protoc                    protobuf-compiler     p
 libprotobuf-dev        schema:descriptor.proto           protobuf-devel        protobuf
 libzstd-dev            module:libzstd                    libzstd-devel         zstd
 zlib1g-dev             module:zlib                       zlib-devel            zlib
-libminizip-dev         module:minizip                    minizip-ng-compat-devel minizip
+libzip-dev             module:libzip                     libzip-devel          libzip
 liblz4-dev             module:liblz4                     lz4-devel             lz4
 libsnappy-dev          header:snappy-c.h                 snappy-devel          snappy
 libutf8proc-dev        module:libutf8proc                utf8proc-devel        libutf8proc

@@ -378,6 +378,8 @@ class Catalog:
             yield Test("labs/grading", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/gradebook.py"):
             yield Test("labs/gradebook", [sys.executable, "-B", script], Suite.DEFAULT)
+        for script in self.find("tests/labs/files.py"):
+            yield Test("labs/users-files", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/downloads.py"):
             yield Test("labs/downloads/first-seeds", [sys.executable, "-B", script], Suite.DEFAULT)
             yield Test("labs/downloads/more-seeds", [sys.executable, "-B", script, "300"], Suite.EXTENDED)

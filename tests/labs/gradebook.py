@@ -2,6 +2,7 @@
 
 import csv
 import io
+import itertools
 import json
 import os
 import subprocess
@@ -28,7 +29,7 @@ def write(files):
 
 
 def orrery(*words):
-    return subprocess.run([ORRERY, *words], capture_output=True, encoding="utf-8-sig", check=False)
+    return subprocess.run([ORRERY, *words], capture_output=True, encoding="utf-8-sig", errors="surrogateescape", check=False)
 
 
 def result(verdict="proven", name=IDS, **more):
@@ -101,8 +102,10 @@ class Downloads(Course):
 
     def test_an_archive_may_use_a_windows_code_page_and_have_trailing_bytes(self):
         archive = zipped({"Zo# M#ller_7_assignsubmission_file/work": passed_line("Zoë Müller", IDS)})
-        for ending in (b"", b"\n", bytes(500)):
-            write({"in.zip": archive.replace(b"Zo# M#", "Zoë Mü".encode("cp437")) + ending})
+        unflagged = zipped({"Zo## M##ller_7_assignsubmission_file/work": passed_line("Zoë Müller", IDS)})
+        for named, ending in itertools.product((archive.replace(b"Zo# M#", "Zoë Mü".encode("cp437")),
+                                                unflagged.replace(b"Zo## M##", "Zoë Mü".encode())), (b"", b"\n", bytes(500))):
+            write({"in.zip": named + ending})
             self.assertEqual(self.totals("in.zip"), ["5"])
             self.assertIn("Zoë Müller_7", str(self.rows))
         write({"in.zip": zipped({"a.zip": archive, "b": "text"})[:-30]})
@@ -212,7 +215,7 @@ class Gradebooks(Course):
         write({"in/unélève_1001_1_x": passed_line("s1", IDS), "in/cstudent_1003_2_x": passed_line("s3", IDS)})
         expected = [row[:5] + ["5"] + row[6:] if row[1] == "1001" else row for row in CANVAS]
         text = as_csv(CANVAS)
-        for saved in (text, text.encode("utf-8-sig"), text.encode("cp1252"), as_csv(CANVAS, delimiter="\t").encode("utf-16"),
+        for saved in (text, text.encode("utf-8-sig"), as_csv(CANVAS, delimiter="\t").encode("utf-16"),
                       as_csv(CANVAS, quoting=csv.QUOTE_ALL, lineterminator="\r").replace("\r", ",,\r"), f"sep=,\nGrades,,\n\n{text},,,\n",
                       text.replace("1001", '"1,001.00"')):
             self.assertEqual((self.fill(saved), self.done.returncode), (expected, 0), saved)
@@ -225,6 +228,27 @@ class Gradebooks(Course):
             self.fill(as_csv(CANVAS).encode(encoding))
             printed = subprocess.run(self.done.args, capture_output=True, check=False).stdout
             self.assertEqual(printed.startswith("\ufeff".encode()), marked, encoding)
+
+    def test_another_encoding_is_copied_unchanged_if_ids_or_ascii_names_match(self):
+        cases = [("cp1252", "unélève_1001_1_x", "Student,ID,Section,WEEK 1\n€ Un Élève,1001,Größe,{}\n"),
+                 ("cp1251", "ким_1001_1_x", "Student,ID,Section,Week 1\nКим Дина,1001,А,{}\n"),
+                 ("cp1251", "Дина Ким_12_assignsubmission_file_/x", "Identifier,Full name,Grade\nParticipant 12,Дина Ким,{}\n"),
+                 ("mac_roman", "Zoë Ölz_12_assignsubmission_file_/x", "Identifier;Full name;Grade\nParticipant 12;Zoë Ölz;{}\n"),
+                 ("shift_jis", "s1.notebook", "Name,Username,Week 1\n表 太郎,s1,{}\n山田,s2,\n")]
+        for encoding, name, table in cases:
+            self.setUp()
+            write({f"in/{name}": passed_line("s1", IDS)})
+            self.fill(table.format("").encode(encoding))
+            self.assertEqual(self.done.stdout.encode(errors="surrogateescape"), table.format(5).encode(encoding), self.done.stderr)
+            self.assertNotIn("UTF-8", self.done.stderr)
+
+    def test_utf8_is_required_to_match_text_outside_ascii(self):
+        write({"in/x.notebook": passed_line("José Ruiz", IDS)})
+        for table, flags, code in (("Name\nJosé Ruiz\n", [], 1), ("Name\nJosé Ruiz\nJose Ruiz\n", [], 1), ("Prénom\nJosé\n", [], 2),
+                                   ("Name,Übung\nAnn,\n", ["--column", "Übung"], 2)):
+            filled = self.fill(table.encode("cp1252"), *flags)
+            self.assertEqual((self.done.returncode, [row for row in filled if "5" in row]), (code, []), table)
+            self.assertIn("'CSV UTF-8'", " ".join(self.done.stderr.split()))
 
     def test_doubtful_submissions_change_nothing(self):
         write({"in/unélève_1002_1_x": passed_line("s1", IDS), "in/cstudent_9999_2_x": passed_line("s3", IDS), "in/x": passed_line("Élève Un", IDS)})
@@ -262,7 +286,7 @@ class Gradebooks(Course):
 
     def test_an_unusable_file_is_refused(self):
         write({"in/a": passed_line("a", IDS)})
-        for exported, words in (("", "--id-column"), ("PK\3\4\0", "as CSV"), ('Name\n"a\n', "not closed"), ("Name,ID\na, b,1\n", "more cells"),
+        for exported, words in (("", "--id-column"), ("PK\3\4\0", "as 'CSV UTF-8'"), ('Name\n"a\n', "not closed"), ("Name,ID\na, b,1\n", "more cells"),
                                 ("Name,Week 1 (1),Week 1 (2)\n", "several columns")):
             self.assertEqual((self.fill(exported), self.done.returncode), ([], 2))
             self.assertIn(words, self.done.stderr)

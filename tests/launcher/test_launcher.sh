@@ -291,7 +291,7 @@ add_custom_target(portable COMMAND mkdir -p portable COMMAND touch portable/orre
 set(CPACK_GENERATOR TGZ)
 include(CPack)
 CMAKE
-    mkdir -p "$dir/build/sources/libwebsockets"
+    mkdir -p "$dir"/build/sources/{libwebsockets,libzip}
     expect "package names the processors that it knows" 2 "for 'vax'.*arm64" "$dir/orrery" package vax
     expect "package says which tools are missing" 2 'not Debian.*dpkg-dev, file' env PATH="$scratch/elsewhere" bash "$dir/orrery" package
     expect "package makes packages" 0 '' env PATH="$all_there:$PATH" "$dir/orrery" package

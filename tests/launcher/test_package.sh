@@ -113,7 +113,7 @@ tarball="$scratch/empty/my lab"
 mkdir -p "$tarball"
 tried "the tarball unpacks" tar -xzf "$scratch"/packages/orrery-*.tar.gz -C "$tarball" --strip-components=1
 test_installed "tarball" "$tarball"
-tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libminizip,libuv1,libwebsockets,svelte,fonts}
+tried "tarball: has the licenses of what it bundles" ls "$tarball"/share/doc/orrery/licenses/{libc6,libzip,libuv1,libwebsockets,svelte,fonts}
 if hidden true 2>/dev/null; then
     tried "tarball: starts real nodes in an empty root" in_empty_root sandbox raft --headless --for 1s
     tried "tarball: grades a zipped class in an empty root" grades_the_class "" in_empty_root

@@ -5,40 +5,19 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <utf8proc.h>
 
 static const char byte_order_mark[] = "\xef\xbb\xbf";
 
-/* Converts a Windows-1252 byte to UTF-8 by hand, because a static executable cannot use iconv. */
-static void put_windows_1252(uint8_t byte, struct buf *into)
-{
-    static const uint16_t from_0x80[] = {
-        0x20ac, 0xfffd, 0x201a, 0x192,  0x201e, 0x2026, 0x2020, 0x2021, 0x2c6,  0x2030, 0x160,
-        0x2039, 0x152,  0xfffd, 0x17d,  0xfffd, 0xfffd, 0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
-        0x2013, 0x2014, 0x2dc,  0x2122, 0x161,  0x203a, 0x153,  0xfffd, 0x17e,  0x178};
-    utf8proc_uint8_t letter[4];
-    int point = byte >= 0x80 && byte < 0xa0 ? from_0x80[byte - 0x80] : byte;
-    buf_append(into, bytes_of(letter, (size_t)utf8proc_encode_char(point, letter)));
-}
-
-bool csv_decode(struct bytes file, struct buf *into)
+void csv_decode(struct bytes file, struct buf *into)
 {
     struct buf converted = {0};
-    utf8proc_ssize_t n = 1;
-    utf8proc_int32_t point;
-    if (source_from_utf16(file, &converted))
+    if (csv_has_byte_order_mark(file) && source_from_utf16(file, &converted))
         file = buf_bytes(&converted);
-    while (file.len >= 3 && memcmp(file.base, byte_order_mark, 3) == 0)
+    while (line_starts_with(file, byte_order_mark))
         file = bytes_of(file.base + 3, file.len - 3);
-    for (size_t at = 0; at < file.len && n > 0; at += (size_t)n)
-        n = utf8proc_iterate(file.base + at, (utf8proc_ssize_t)(file.len - at), &point);
-    if (n > 0)
-        buf_append(into, file);
-    for (size_t at = 0; n <= 0 && at < file.len; at++)
-        put_windows_1252(file.base[at], into);
+    buf_append(into, file);
     buf_append(into, bytes_of("", 1));
     buf_free(&converted);
-    return n > 0;
 }
 
 static const char *read_cell(const char *at, char separator, struct buf *cell)

@@ -5,9 +5,9 @@
 #include "base/bytes.h"
 #include "cli/classroom/string_list.h"
 
-/* Appends the file as UTF-8 with a terminator and without a byte order mark. Returns false if it
- * was neither UTF-8 nor UTF-16, and was therefore read as Windows-1252. */
-bool csv_decode(struct bytes file, struct buf *into);
+/* Appends the file with a terminator and without a byte order mark. UTF-16 with such a mark is
+ * converted to UTF-8. Any other bytes stay as they are, even if they are not valid UTF-8. */
+void csv_decode(struct bytes file, struct buf *into);
 /* Reads one row and returns where the next one starts, or NULL if a quote is not closed. The
  * cells keep their spaces. */
 const char *csv_read_row(const char *at, char separator, struct strings *cells);

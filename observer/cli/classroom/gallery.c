@@ -3,8 +3,10 @@
 #include "cli/common/cli.h"
 #include "cli/common/gallery_run.h"
 
+#include "base/lines.h"
 #include "base/must.h"
 #include "cli/common/child.h"
+#include "cli/common/export_html.h"
 #include "cluster/progress.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -50,34 +52,24 @@ static bool folder_is_empty(const char *folder)
     return d && n == 0;
 }
 
-/* Writes to a temporary file and renames it, so a failed write never replaces a good page. */
-static bool write_file(const char *folder, const char *name, struct bytes b, char *why,
-                       size_t why_size)
+static bool is_index(struct bytes start)
 {
-    char path[PATH_MAX_OURS], part[PATH_MAX_OURS + 8];
-    snprintf(path, sizeof path, "%s/%s", folder, name);
-    snprintf(part, sizeof part, "%s.part", path);
-    FILE *f = fopen(part, "we");
-    bool done = f && fwrite(b.base, 1, b.len, f) == b.len && fflush(f) == 0;
-    int error = errno;
-    if (f && fclose(f) != 0 && done) {
-        done = false;
-        error = errno;
-    }
-    if (done && rename(part, path) != 0) {
-        done = false;
-        error = errno;
-    }
-    if (!done) {
-        if (f)
-            unlink(part);
-        snprintf(why, why_size, "cannot write %.1200s: %s", path, strerror(error));
-    }
-    return done;
+    return line_contains(start, "<title>Orrery: recorded ");
+}
+
+static const struct file_kind index_kind = {"a gallery's index", .matches = is_index};
+
+static bool write_file(const char *folder, const char *name, const struct file_kind *kind,
+                       struct bytes contents, char *why, size_t why_size)
+{
+    char path[PATH_MAX_OURS];
+    (void)snprintf(path, sizeof path, "%s/%s", folder, name);
+    return output_write(path, kind, contents, why, why_size);
 }
 
 static bool prepare_output_folder(const char *folder, char *why, size_t why_size)
 {
+    static const struct file_kind marker_kind = {"a gallery's marker", .prefix = "Made by "};
     char path[PATH_MAX_OURS];
     snprintf(path, sizeof path, "%s/%s", folder, marker_file);
     if (mkdir(folder, 0777) != 0 && errno != EEXIST) {
@@ -91,12 +83,17 @@ static bool prepare_output_folder(const char *folder, char *why, size_t why_size
             folder);
         return false;
     }
-    return write_file(folder, marker_file, bytes_str("Made by orrery gallery.\n"), why, why_size);
+    (void)snprintf(path, sizeof path, "%s/index.html", folder);
+    return output_check(path, &index_kind, why, why_size) &&
+           write_file(folder, marker_file, &marker_kind, bytes_str("Made by orrery gallery.\n"),
+                      why, why_size);
 }
 
 static bool page_name_is_taken(const struct gallery *g, const char *file)
 {
-    bool taken = strcmp(file, "index.html") == 0;
+    char path[PATH_MAX_OURS];
+    (void)snprintf(path, sizeof path, "%s/%s", g->folder, file);
+    bool taken = strcmp(file, "index.html") == 0 || output_is_input(path);
     for (size_t i = 0; i < g->n; i++)
         taken |= strcmp(g->cards[i].file, file) == 0;
     return taken;
@@ -134,7 +131,7 @@ static bool add_page(struct gallery *g, const char *path, const char *name, char
     char file[GALLERY_FILE_MAX];
     choose_page_name(g, name, file);
     bool made = gallery_read_run(path, c, &page, why, why_size) &&
-                write_file(g->folder, file, buf_bytes(&page), why, why_size);
+                write_file(g->folder, file, &exported_page_kind, buf_bytes(&page), why, why_size);
     c->bytes = page.len;
     buf_free(&page);
     if (!made)
@@ -282,7 +279,7 @@ static bool write_index(const struct gallery *g, char *why, size_t why_size)
 {
     struct buf page = {0}, folder = {0};
     bool made = gallery_page_make(g->cards, g->n, &page, why, why_size) &&
-                write_file(g->folder, "index.html", buf_bytes(&page), why, why_size);
+                write_file(g->folder, "index.html", &index_kind, buf_bytes(&page), why, why_size);
     buf_free(&page);
     word_quote(g->folder, &folder);
     if (made)
@@ -304,6 +301,8 @@ int gallery_main(const struct cli_command *c, int argc, char **argv)
             c, wrap_commands("gallery needs an output folder, as in 'orrery gallery site'"));
     if (strlen(words.words[0]) > PATH_MAX_OURS / 2)
         return cli_bad_usage(c, "the folder's path is too long; choose a shorter one");
+    for (size_t i = 1; i < words.n; i++)
+        output_protect_input(words.words[i]);
     if (!prepare_output_folder(words.words[0], why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     size_t files = words.n - 1, bad = 0;

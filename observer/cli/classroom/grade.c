@@ -10,12 +10,14 @@
 #include "course/results.h"
 #include "lab/catalog/catalog.h"
 #include "lab/file/message.h"
+#include "output/output.h"
 #include "storage/files.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 enum { LISTED_FILES_MAX = 10 };
 
@@ -130,28 +132,30 @@ static void add_attempted_puzzles(struct grades *g)
 
 /* --- the output --- */
 
-static bool may_overwrite_file(const char *path, const char *usual_start)
-{
-    struct buf start = {0};
-    char why[200];
-    size_t n = strlen(usual_start);
-    bool ours = !path || !file_read(path, n, &start, why, sizeof why) || start.len == 0 ||
-                (start.len >= n && memcmp(start.base, usual_start, n) == 0);
-    if (!ours)
-        cli_fail(0, "%s exists and was not written by 'orrery grade'; choose another file",
-                 cli_clean(path));
-    buf_free(&start);
-    return ours;
-}
+static const struct file_kind page_kind = {"a page written by 'orrery grade'",
+                                           .prefix = grade_page_start,
+                                           .access = OUTPUT_ALWAYS_PRIVATE};
+static const struct file_kind json_kind = {"a result written by 'orrery grade'",
+                                           .prefix = grade_json_start,
+                                           .access = OUTPUT_ALWAYS_PRIVATE};
 
 /* Writes `text` to the file and frees the buffer. Prints an error and returns false on failure. */
-static bool write_file(const char *path, struct buf *text)
+static bool write_file(const char *path, const struct file_kind *kind, struct buf *text)
 {
-    bool written = cli_write_file(path, buf_bytes(text));
+    char why[600];
+    bool written = output_write(path, kind, buf_bytes(text), why, sizeof why);
     if (!written)
-        cli_fail(0, "cannot write %s: %s", cli_clean(path), strerror(errno));
+        cli_fail(0, "%s", why);
     buf_free(text);
     return written;
+}
+
+/* Tables are saved by redirecting standard output, to a file that the shell makes readable. */
+static void make_redirected_output_private(void)
+{
+    struct stat out;
+    if (fstat(STDOUT_FILENO, &out) == 0 && S_ISREG(out.st_mode))
+        (void)fchmod(STDOUT_FILENO, 0600);
 }
 
 static bool write_results(struct grades *g, struct gradebook *book)
@@ -159,7 +163,8 @@ static bool write_results(struct grades *g, struct gradebook *book)
     struct buf table = {0}, page = {0}, json = {0}, summary = {0};
     grades_format_html(g, &page);
     grades_format_summary(g, LISTED_FILES_MAX, &summary);
-    bool has_page = write_file(given.page, &page), done = has_page;
+    make_redirected_output_private();
+    bool has_page = write_file(given.page, &page_kind, &page), done = has_page;
     if (book) {
         gradebook_fill_and_print(book, g, &summary);
     } else if (given.csv) {
@@ -173,7 +178,7 @@ static bool write_results(struct grades *g, struct gradebook *book)
     buf_free(&table);
     if (given.gradescope) {
         grades_format_gradescope(g, &json);
-        done &= write_file(given.gradescope, &json);
+        done &= write_file(given.gradescope, &json_kind, &json);
     }
     if (given.programs)
         done &= grade_extract_programs(g, given.programs);
@@ -266,9 +271,9 @@ static int grade_paths(const char *const *paths, size_t n)
             EXIT_BAD_USAGE,
             "%s is not a folder; --results needs a folder with one subfolder per student",
             cli_clean(given.results));
-    if (!may_overwrite_file(given.page, grade_page_start) ||
-        !may_overwrite_file(given.gradescope, grade_json_start))
-        return EXIT_BAD_USAGE;
+    if (!output_check(given.page, &page_kind, why, sizeof why) ||
+        (given.gradescope && !output_check(given.gradescope, &json_kind, why, sizeof why)))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
     if (!labs_open(&labs, why, sizeof why))
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     struct grades g = {.labs = &labs,

@@ -64,6 +64,8 @@ void grade_find_results(struct grades *g, const char *folder);
 bool grade_results_mention(const struct submission *s, const char *id);
 void grade_program(struct grades *g, const struct submission *s, const Orrery__Notebook *notebook,
                    size_t index);
+
+/* The function below is defined in grade_extract.c. */
 /* Writes the programs in the notebooks to FOLDER/STUDENT/NAME.py or .js. Prints any error. */
 bool grade_extract_programs(struct grades *g, const char *folder);
 

@@ -2,10 +2,12 @@
 
 #include "base/comma_list.h"
 #include "base/must.h"
+#include "base/utf8.h"
 #include "cli/classroom/csv.h"
 #include "cli/common/cli.h"
 #include "storage/files.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +18,13 @@ const char *gradebook_cell(const struct gradebook *b, size_t row, size_t column)
 {
     const char *text = row < b->n && column < b->rows[row].n ? b->rows[row].all[column] : "";
     return text + strspn(text, " ");
+}
+
+bool text_is_ascii(const char *text)
+{
+    while (*text && isascii(*text))
+        text++;
+    return !*text;
 }
 
 bool gradebook_is_one_of(const char *text, const char *words)
@@ -101,19 +110,21 @@ static bool parse_gradebook(struct gradebook *b, struct bytes file)
 {
     struct buf text = {0};
     b->has_byte_order_mark = csv_has_byte_order_mark(file);
-    bool unicode = csv_decode(file, &text);
+    csv_decode(file, &text);
+    b->is_not_utf8 = !utf8_valid(buf_bytes(&text));
     bool binary = strlen((const char *)text.base) + 1 < text.len;
     const char *start = binary ? NULL : find_headings(b, (const char *)text.base);
     if (binary)
-        cli_fail(0, "%s is not a CSV file; save it from your spreadsheet as CSV",
+        cli_fail(0, "%s is not a CSV file; " GRADEBOOK_SAVE_AS_UTF8, cli_clean(b->options.path));
+    else if (!start && b->is_not_utf8)
+        cli_fail(0,
+                 "%s is not in UTF-8, and none of its ASCII headings identifies "
+                 "students; " GRADEBOOK_SAVE_AS_UTF8 ", or name a column with --id-column",
                  cli_clean(b->options.path));
     else if (!start)
         cli_fail(0,
                  "%s has no column that identifies students, such as Student, ID or Email; name "
                  "one with --id-column",
-                 cli_clean(b->options.path));
-    else if (!unicode)
-        cli_fail(0, "%s was read as Windows-1252; if names look wrong, save it as UTF-8",
                  cli_clean(b->options.path));
     bool parsed = start && read_rows(b, start) && b->n > 0 && gradebook_choose_column(b);
     if (parsed)

@@ -17,7 +17,9 @@ struct gradebook {
     struct gradebook_options options;
     char separator;
     bool has_byte_order_mark; /* The copy gets none otherwise, because an importer may reject it. */
-    struct strings *rows;     /* The first row holds the column headings. */
+    /* The file is in an unknown encoding, so only its ASCII text can be matched. */
+    bool is_not_utf8;
+    struct strings *rows; /* The first row holds the column headings. */
     size_t n, column;
     size_t possible_row;      /* The index of Canvas's "Points Possible" row, or 0. */
     size_t maximum_column;    /* The column with the highest possible grade, or CLASS_NONE. */
@@ -26,10 +28,13 @@ struct gradebook {
     struct class_match *matches;
 };
 
+#define GRADEBOOK_SAVE_AS_UTF8 "save the gradebook from your spreadsheet as 'CSV UTF-8'"
+
 /* The functions below are defined in gradebook.c. */
 /* Reads the gradebook's CSV file. Prints an error and returns NULL if the file cannot be used. */
 struct gradebook *gradebook_read(const struct gradebook_options *options);
 void gradebook_free(struct gradebook *book); /* Accepts NULL. */
+bool text_is_ascii(const char *text);
 /* Returns the cell without leading spaces, or "" if it does not exist. */
 const char *gradebook_cell(const struct gradebook *b, size_t row, size_t column);
 /* In these two functions, `words` is a comma-separated list of folded words, such as "id,fullname".

@@ -161,6 +161,13 @@ bool gradebook_choose_column(struct gradebook *b)
     size_t usual = detect_platform_column(b);
     if (!*title || gradebook_identifies_students(b, title))
         return ask_for_column(b, title, "cannot be the column for the grades", NULL);
+    if (b->is_not_utf8 && !text_is_ascii(title)) {
+        cli_fail(0,
+                 "%s is not in UTF-8, so the column '%s' cannot be found or "
+                 "added; " GRADEBOOK_SAVE_AS_UTF8,
+                 b->options.path, title);
+        return false;
+    }
     heading_test *fits =
         select_column(b, is_exact_title, title) ? is_exact_title : is_decorated_title;
     size_t found = select_column(b, fits, title);

@@ -1,8 +1,11 @@
 /* Finds each student's row in a gradebook. */
 #include "cli/classroom/gradebook.h"
 
+#include "base/hash.h"
 #include "base/must.h"
+#include "base/utf8.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -167,6 +170,44 @@ static bool is_listed_group(struct gradebook *b, const struct submission *s)
     return false;
 }
 
+/* Hashes a name's ASCII letters and digits, in any order. They are the same in the encodings that
+ * spreadsheets use, so two names with different hashes are different names. */
+static uint64_t hash_ascii_part(const char *name)
+{
+    char *folded = student_name_fold(name);
+    uint64_t sum = 0;
+    for (const char *at = folded; *at; at++)
+        sum += isascii(*at) ? hash_text(bytes_of(at, 1)) : 0;
+    free(folded);
+    return sum;
+}
+
+/* Returns whether `cell` is not UTF-8, and could be `name` in another encoding. */
+static bool may_spell(const char *cell, const char *name)
+{
+    return !utf8_valid(bytes_str(cell)) && !text_is_ascii(name) &&
+           hash_ascii_part(cell) == hash_ascii_part(name);
+}
+
+/* Returns whether the gradebook's encoding may hide the submission's row. A name that matches
+ * another row without its accents is not to be trusted either. */
+static bool needs_utf8(const struct gradebook *b, const struct submission *s,
+                       const struct class_match *m)
+{
+    const struct name_columns columns = find_name_columns(b);
+    char name[TEXT_MAX];
+    read_name(b, columns, m->entry, name);
+    if (!b->is_not_utf8 || m->evidence == BY_ID || !utf8_valid(bytes_str(name)))
+        return false;
+    for (size_t row = 1; row < b->n; row++) {
+        read_name(b, columns, row, name);
+        if (m->entry == CLASS_NONE ? !utf8_valid(bytes_str(name))
+                                   : may_spell(name, s->name) || may_spell(name, s->student))
+            return true;
+    }
+    return false;
+}
+
 /* Returns whether the name that the platform gave to a submission can be that of the row's student.
  */
 static bool fits_row(struct gradebook *b, const struct submission *s, size_t row, const char *name)
@@ -174,6 +215,9 @@ static bool fits_row(struct gradebook *b, const struct submission *s, size_t row
     size_t named = class_find(&b->roster, s->name, row);
     if (named != CLASS_NONE)
         return named == row;
+    /* Canvas's IDs never belong to a group, so they suffice if the name cannot be read. */
+    if (may_spell(name, s->name) || (s->origin == ORIGIN_CANVAS && !utf8_valid(bytes_str(name))))
+        return true;
     /* With anonymous grading, Moodle uses the word in "Participant 12" as the name. */
     return !*name || s->anonymous || shares_a_word(s->name, name) ||
            shares_a_word(s->name, gradebook_cell(b, row, 0));
@@ -190,6 +234,10 @@ static bool check_match(struct gradebook *b, struct submission *s, const struct 
                         "%s is a group, and group submissions are not supported; enter its "
                         "members' grades yourself",
                         s->name);
+    else if (needs_utf8(b, s, m))
+        grade_add_doubt(s->row,
+                        "the gradebook is not in UTF-8, so its names outside ASCII cannot be "
+                        "matched to this student; " GRADEBOOK_SAVE_AS_UTF8);
     else if (m->entry == CLASS_NONE && m->evidence == BY_ID)
         grade_add_doubt(s->row,
                         "no row of the gradebook has the ID %s, which is in the submission's name; "
@@ -204,8 +252,9 @@ static bool check_match(struct gradebook *b, struct submission *s, const struct 
              !fits_row(b, s, m->entry, name))
         grade_add_doubt(s->row,
                         "the submitter is %s, but the matching row is for %s; if this is a group "
-                        "submission, enter its members' grades yourself",
-                        s->name, name);
+                        "submission, enter its members' grades yourself%s",
+                        s->name, name,
+                        utf8_valid(bytes_str(name)) ? "" : "; otherwise, " GRADEBOOK_SAVE_AS_UTF8);
     if (s->row->n_notes > notes)
         return false;
     if (m->evidence == BY_TYPED_NAME && *s->name)

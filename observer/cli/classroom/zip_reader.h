@@ -1,4 +1,4 @@
-/* Reads a ZIP archive into memory with Minizip. Nothing is unpacked to disk, so the names in an
+/* Reads a ZIP archive into memory with libzip. Nothing is unpacked to disk, so the names in an
  * archive are only labels. */
 #ifndef ORRERY_CLI_ZIP_READER_H
 #define ORRERY_CLI_ZIP_READER_H

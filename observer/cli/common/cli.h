@@ -44,8 +44,6 @@ void cli_say_recorded(const char *path);
 const char *cli_invocation(void);
 /* Text of a user, fit for a terminal. It lives until a few more were asked for. */
 const char *cli_clean(const char *text);
-/* False, with errno set, if it cannot be written; no partial file is left. */
-bool cli_write_file(const char *path, struct bytes contents);
 const char *cli_notebook_path(void); /* "" if there is no state folder. */
 /* Warns once if `path` is that notebook. Commands that read other notebooks report their damage. */
 void cli_report_notebook_damage(const char *path, size_t line);

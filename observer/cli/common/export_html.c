@@ -4,6 +4,8 @@
 #include "session/session.h"
 #include "web/single.h"
 
+const struct file_kind exported_page_kind = {"an exported page", .matches = single_page_is};
+
 struct looking {
     struct session *session;
     uint64_t until;

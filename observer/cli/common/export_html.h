@@ -3,7 +3,10 @@
 #ifndef ORRERY_CLI_EXPORT_HTML_H
 #define ORRERY_CLI_EXPORT_HTML_H
 
+#include "output/output.h"
 #include "viewers/carried.h"
+
+extern const struct file_kind exported_page_kind;
 
 /* Up to an ordinal, 0 for all. Appends the file; false and a sentence. */
 bool export_html(const char *recording, uint64_t until, struct buf *into,

@@ -8,6 +8,7 @@
 #include "course/results.h"
 #include "lab/catalog/design_progress.h"
 #include "storage/completions.h"
+#include "storage/files.h"
 #include "storage/recordings.h"
 #include "storage/student.h"
 #include "web/single.h"
@@ -35,7 +36,7 @@ const struct opt notebook_opts[] = {
     {"--save", OPT_TEXT, &given.save, "FILE",
      "Save the notebook to a file that you can hand in or use on another machine"},
     {"--student", OPT_TEXT, &given.student, "NAME",
-     "Set your name or ID, and leave out the work that was done under other names"},
+     "Set your name or ID, which determines whose work is saved, exported and listed"},
     {"--formerly", OPT_TEXT, &given.formerly, "NAME",
      "State that NAME was an earlier spelling of your own name"},
     {"--add", OPT_TEXT, &given.add, "FILE", "Merge a file created with --save into your notebook"},
@@ -81,31 +82,26 @@ static const char *describe_contents(const Orrery__Notebook *book)
     return text;
 }
 
-static void print_completion(const Orrery__Notebook *book, const Orrery__NotebookEntry *entry)
+static void print_completion(const Orrery__NotebookEntry *entry)
 {
     bool has_goal = strstr(entry->lab, "puzzle:") || strstr(entry->lab, "experiment:") ||
                     strstr(entry->lab, "practice:");
     const char *verb = strstr(entry->lab, "guide:")         ? "read"
                        : has_goal && entry->attempt->passed ? "solved"
                                                             : "watched";
-    if (entry == completion_find(book, entry->owner, entry->lab))
-        wrap_printf("%s %s: %s\n", verb, cli_clean(entry->lab), cli_clean(entry->ask));
+    wrap_printf("%s %s: %s\n", verb, cli_clean(entry->lab), cli_clean(entry->ask));
 }
 
 /* The results of "Check yourself" follow the student's last action in the design problem. */
-static void print_design_action(const Orrery__Notebook *book, size_t i)
+static void print_design_action(const Orrery__Notebook *book, const Orrery__NotebookEntry *e,
+                                bool is_last)
 {
-    const Orrery__NotebookEntry *e = book->attempts[i];
     char self_check[DESIGN_SELF_CHECK_MAX];
     if (e->attempt->passed)
         wrap_printf("passed situation %u of %s (%s)\n", e->attempt->design->situation,
                     cli_clean(e->lab), cli_clean(e->mine));
-    if (!student_owns(student_of(book), e))
+    if (!is_last)
         return;
-    while (++i < book->n_attempts)
-        if (design_is_work_on(book->attempts[i], e->lab) &&
-            student_owns(student_of(book), book->attempts[i]))
-            return;
     struct design_progress progress = design_progress_read(book, e->lab, student_of(book));
     design_describe_self_check(&progress, self_check);
     wrap_printf("%s the design problem %s%s%s\n",
@@ -113,21 +109,86 @@ static void print_design_action(const Orrery__Notebook *book, size_t i)
                 *self_check ? ". " : "", self_check);
 }
 
-static int print_notebook(const Orrery__Notebook *book)
+/* Attempts with the same key are work on one item. A copied assignment has the same checksum. */
+static const char *item_key(const Orrery__NotebookEntry *entry)
 {
+    const char *checksum = is_programming_result(entry) ? strchr(entry->lab, '@') : NULL;
+    return checksum ? checksum : entry->lab;
+}
+
+static int compare_by_item(const void *one, const void *other, void *ctx)
+{
+    const Orrery__Notebook *book = ctx;
+    size_t a = *(const size_t *)one, b = *(const size_t *)other;
+    int order = strcmp(item_key(book->attempts[a]), item_key(book->attempts[b]));
+    return order ? order : (a > b) - (a < b);
+}
+
+/* `item` has the attempts at one item, and `indexes` says where the whole notebook has them. */
+static void mark_item_summaries(const Orrery__Notebook *item, const size_t *indexes,
+                                const char *student, bool *is_summary)
+{
+    const Orrery__NotebookEntry *result = NULL, *design = NULL, *completion = NULL;
+    const char *owner = NULL;
+    for (size_t i = 0; i < item->n_attempts; i++) {
+        const Orrery__NotebookEntry *e = item->attempts[i];
+        if (is_programming_result(e) && !(result && result->attempt->passed) &&
+            student_owns(student, e))
+            result = e;
+        if (design_is_work_on(e, e->lab) && student_owns(student, e))
+            design = e;
+    }
+    for (size_t i = 0; i < item->n_attempts; i++) {
+        const Orrery__NotebookEntry *e = item->attempts[i];
+        if (is_completion(e) && (!owner || strcmp(owner, e->owner) != 0)) {
+            owner = e->owner;
+            completion = completion_find(item, owner, e->lab);
+        }
+        is_summary[indexes[i]] = e == result || e == design || e == completion;
+    }
+}
+
+/* Marks the attempt that stands for each item: the best result, or the last action in a design
+ * problem. Sorting the attempts by item avoids searching the whole notebook for each of them. */
+static bool *find_summaries(Orrery__Notebook *book)
+{
+    const char *student = student_of(book);
+    size_t n = book->n_attempts, *indexes = must_alloc(n + 1, sizeof *indexes);
+    bool *is_summary = must_alloc(n + 1, sizeof *is_summary);
+    Orrery__Notebook item = ORRERY__NOTEBOOK__INIT;
+    item.attempts = must_alloc(n + 1, sizeof(void *));
+    for (size_t i = 0; i < n; i++)
+        indexes[i] = i;
+    qsort_r(indexes, n, sizeof *indexes, compare_by_item, book);
+    for (size_t first = 0, end = 0; first < n; first = end) {
+        const char *key = item_key(book->attempts[indexes[first]]);
+        for (; end < n && strcmp(item_key(book->attempts[indexes[end]]), key) == 0; end++)
+            item.attempts[end - first] = book->attempts[indexes[end]];
+        item.n_attempts = end - first;
+        mark_item_summaries(&item, indexes + first, student, is_summary);
+    }
+    free(item.attempts);
+    free(indexes);
+    return is_summary;
+}
+
+static int print_notebook(Orrery__Notebook *book)
+{
+    bool *is_summary = find_summaries(book);
     for (size_t i = 0; i < book->n_attempts; i++) {
         const Orrery__NotebookEntry *e = book->attempts[i];
-        if (is_programming_result(e) && e == results_best(book, e->lab))
+        if (is_programming_result(e) && is_summary[i])
             wrap_printf("%s (%s): %s\n", cli_clean(e->lab), cli_clean(e->ask),
                         cli_clean(e->measured));
-        else if (is_completion(e))
-            print_completion(book, e);
+        else if (is_completion(e) && is_summary[i])
+            print_completion(e);
         else if (e->attempt->design)
-            print_design_action(book, i);
-        else if (!is_programming_result(e) && e->attempt->passed)
+            print_design_action(book, e, is_summary[i]);
+        else if (!is_programming_result(e) && !is_completion(e) && e->attempt->passed)
             wrap_printf("solved %s with %u hint%s: %s\n", cli_clean(e->lab), e->attempt->hints,
                         e->attempt->hints == 1 ? "" : "s", cli_clean(e->ask));
     }
+    free(is_summary);
     if (count_entries(book) == 0)
         wrap_printf(
             "Your notebook is empty. It collects the predictions that you make in labs; 'orrery "
@@ -182,11 +243,22 @@ static void put_notebook(Orrery__Notebook *book, struct buf *carried)
     free(paths);
 }
 
+/* A confirmation would become part of a file that was sent to /dev/stdout. */
+static bool is_standard_output(const char *path)
+{
+    struct stat file, out;
+    return stat(path, &file) == 0 && fstat(STDOUT_FILENO, &out) == 0 && file.st_dev == out.st_dev &&
+           file.st_ino == out.st_ino;
+}
+
 static int write_html_page(Orrery__Notebook *book, const char *recording)
 {
     struct buf carried = {0}, page = {0};
     struct carried_figures figures;
     char why[600];
+    output_protect_input(recording);
+    if (!output_check(given.out, &exported_page_kind, why, sizeof why))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
     struct timeline *t = timeline_open(recording, why, sizeof why);
     if (!t)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
@@ -199,13 +271,12 @@ static int write_html_page(Orrery__Notebook *book, const char *recording)
         made = single_page_make(buf_bytes(&carried), &page, why, sizeof why);
     }
     buf_free(&carried);
-    if (made && !cli_write_file(given.out, buf_bytes(&page))) {
-        snprintf(why, sizeof why, "cannot write %.400s: %s", given.out, strerror(errno));
-        made = false;
-    }
+    made = made && output_write(given.out, &exported_page_kind, buf_bytes(&page), why, sizeof why);
     buf_free(&page);
     if (!made)
         return cli_fail(EXIT_RUN_FAILED, "%s", why);
+    if (is_standard_output(given.out))
+        return EXIT_DONE;
     const char *slash = strrchr(recording, '/');
     wrap_printf(
         "%s contains your notebook (%zu predictions) and the run %s%s. It opens in any browser.\n",
@@ -279,55 +350,92 @@ static void name_earlier_file(char *into, size_t size)
     while (access(into, F_OK) == 0);
 }
 
-/* Writes a new file first, so that a failure leaves the old one whole. The old file is kept under
- * the name `earlier`. */
-static bool replace_file(const Orrery__Notebook *book, const char *earlier, char *why,
-                         size_t why_size)
+static Orrery__Notebook *parse_notebook(struct bytes text)
 {
-    char fresh[PATH_MAX + 16], *text = notebook_text(book);
-    (void)snprintf(fresh, sizeof fresh, "%s.%d", given.save, (int)getpid());
-    bool replaced = cli_write_file(fresh, bytes_str(text)) && chmod(fresh, 0600) == 0 &&
-                    rename(given.save, earlier) == 0 && rename(fresh, given.save) == 0;
-    if (!replaced)
-        (void)snprintf(why, why_size, "cannot write %.400s: %s", given.save, strerror(errno));
-    (void)unlink(fresh);
-    free(text);
-    return replaced;
+    Orrery__Notebook *book = notebook_read("");
+    if (text.len > 0)
+        notebook_read_stream(book, fmemopen((void *)(uintptr_t)text.base, text.len, "r"));
+    return book;
 }
 
-/* Merges the notebook into the --save file. A file of another student is moved aside instead, and a
- * file that is not a notebook is left untouched. */
-static int write_notebook_file(const Orrery__Notebook *book, const Orrery__Notebook *there)
+static bool is_notebook(struct bytes start)
+{
+    Orrery__Notebook *book = parse_notebook(start);
+    bool has_entries = count_entries(book) > 0;
+    orrery__notebook__free_unpacked(book, NULL);
+    return has_entries;
+}
+
+static const struct file_kind notebook_kind = {"a notebook", .matches = is_notebook,
+                                               .access = OUTPUT_PRIVATE};
+
+/* Returns the text of a file with both notebooks' entries. The current notebook comes last, because
+ * the last name in a file is its student's. */
+static char *merged_text(const Orrery__Notebook *saved, const Orrery__Notebook *book)
+{
+    Orrery__Notebook *all = notebook_read("");
+    notebook_merge(all, book);
+    notebook_merge(all, saved);
+    Orrery__Notebook only_saved = *all;
+    only_saved.entries += book->n_entries;
+    only_saved.n_entries -= book->n_entries;
+    only_saved.attempts += book->n_attempts;
+    only_saved.n_attempts -= book->n_attempts;
+    struct buf text = {0};
+    char *first = notebook_text(&only_saved), *second = notebook_text(book);
+    buf_append(&text, bytes_str(first));
+    buf_append(&text, bytes_of(second, strlen(second) + 1));
+    free(first);
+    free(second);
+    orrery__notebook__free_unpacked(all, NULL);
+    return (char *)text.base;
+}
+
+/* Merges the notebook with the student's own work in `old`, the contents of the --save file. If the
+ * file has anything else, a copy of it is kept under another name. */
+static int write_notebook_file(const Orrery__Notebook *book, struct bytes old)
 {
     char why[600], earlier[PATH_MAX + 32];
-    size_t added;
-    struct stat s;
-    const char *other = student_of(there);
-    bool mixes = *student_of(book) && *other && !student_is_known_as(book, other);
-    if (count_entries(there) == 0 && stat(given.save, &s) == 0 && s.st_size > 0)
-        return cli_fail(EXIT_BAD_USAGE,
-                        "%s already exists and is not a notebook; choose another file name",
-                        given.save);
-    if (count_entries(book) == 0)
-        return cli_fail(EXIT_BAD_USAGE, "your notebook is empty, so there is nothing to save");
+    struct buf others = {0};
+    Orrery__Notebook *there = parse_notebook(old);
+    const char *owner = student_of(there);
+    bool is_foreign = *student_of(book) && *owner && !student_is_known_as(book, owner);
+    student_drop_classmates(there, book, &others);
+    bool keeps_copy = others.len > 0 || there->damaged;
+    char *text = is_foreign ? notebook_text(book) : merged_text(there, book);
     name_earlier_file(earlier, sizeof earlier);
-    if (mixes ? !replace_file(book, earlier, why, sizeof why)
-              : !notebook_join(given.save, book, &added, why, sizeof why))
-        return cli_fail(EXIT_RUN_FAILED, "%s", why);
-    if (mixes)
-        cli_fail(0, "%s had the work of %s, which is now in %s", given.save, other, earlier);
-    else if (there->damaged)
-        cli_fail(0, "part of %s is damaged, so save to a new file before you hand it in",
-                 given.save);
-    return EXIT_DONE;
+    bool copied = keeps_copy && output_write(earlier, &notebook_kind, old, why, sizeof why);
+    bool saved = copied == keeps_copy &&
+                 output_write(given.save, &notebook_kind, bytes_str(text), why, sizeof why);
+    if (copied && !saved)
+        (void)unlink(earlier);
+    else if (copied && others.len > 0)
+        cli_fail(0, "%s had the work of %.*s, which is now in %s", given.save, (int)others.len,
+                 (const char *)others.base, earlier);
+    else if (copied)
+        cli_fail(0, "part of %s is damaged, so it was written again; the old file is now %s",
+                 given.save, earlier);
+    free(text);
+    buf_free(&others);
+    orrery__notebook__free_unpacked(there, NULL);
+    return saved ? EXIT_DONE : cli_fail(EXIT_RUN_FAILED, "%s", why);
 }
 
 static int save_notebook_file(const Orrery__Notebook *book)
 {
-    Orrery__Notebook *there = notebook_read(given.save);
-    int code = write_notebook_file(book, there);
-    orrery__notebook__free_unpacked(there, NULL);
-    if (code != EXIT_DONE)
+    char why[600];
+    struct buf old = {0};
+    struct stat file;
+    if (!output_check(given.save, &notebook_kind, why, sizeof why))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    if (count_entries(book) == 0)
+        return cli_fail(EXIT_BAD_USAGE, "your notebook is empty, so there is nothing to save");
+    bool exists = stat(given.save, &file) == 0 && S_ISREG(file.st_mode);
+    int code = exists && !file_read(given.save, SIZE_MAX, &old, why, sizeof why)
+                   ? cli_fail(EXIT_RUN_FAILED, "%s", why)
+                   : write_notebook_file(book, buf_bytes(&old));
+    buf_free(&old);
+    if (code != EXIT_DONE || is_standard_output(given.save))
         return code;
     printf("Saved your notebook to %s (%s)\n", cli_clean(given.save), describe_contents(book));
     if (!*student_of(book))
@@ -337,19 +445,19 @@ static int save_notebook_file(const Orrery__Notebook *book)
     return EXIT_DONE;
 }
 
-/* Only the student knows whether their name corrects the previous one, so this asks. */
-static void ask_about_previous_name(const Orrery__Notebook *book)
+/* Only the student knows whether another name was their own, so this says what was left out. */
+static void drop_classmates(Orrery__Notebook *book)
 {
-    for (size_t i = book->n_attempts; i-- > 0;) {
-        const char *name = book->attempts[i]->attempt->student;
-        if (*name && !student_is_known_as(book, name)) {
-            cli_fail(0,
-                     "the earlier work stays with %s. Was that your own name? If so, run this "
-                     "command again with --formerly and that name.",
-                     name);
-            return;
-        }
-    }
+    struct buf others = {0};
+    student_drop_classmates(book, book, &others);
+    if (others.len > 0)
+        cli_fail(0,
+                 "this is the work of %s, and it leaves out the work of %.*s. If you are someone "
+                 "else, run this command again with --student NAME. If one of those names was "
+                 "also yours, run it with --formerly NAME.",
+                 *student_of(book) ? student_of(book) : "a student without a name",
+                 (int)(others.len < 600 ? others.len : 600), (const char *)others.base);
+    buf_free(&others);
 }
 
 static bool update_names(const char *path, char *why, size_t why_size)
@@ -377,10 +485,9 @@ int notebook_main(const struct cli_command *c, int argc, char **argv)
     if (given.add)
         return merge_notebook_file(path);
     Orrery__Notebook *book = notebook_read(path);
-    if (given.student) {
-        ask_about_previous_name(book);
-        student_drop_others(book);
-    }
+    output_protect_input(path);
+    if (given.student || given.save || given.out)
+        drop_classmates(book);
     int code = given.out    ? export_notebook(book, paths.recordings)
                : given.save ? save_notebook_file(book)
                             : print_notebook(book);

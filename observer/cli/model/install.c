@@ -4,6 +4,7 @@
 #include "cli/common/cli.h"
 #include "cluster/installed.h"
 #include "cluster/progress.h"
+#include "output/output.h"
 #include "sim/world/files.h"
 
 #include <errno.h>
@@ -90,17 +91,14 @@ static int check_space(const char *folder, size_t download_bytes)
                     (size_t)(disk.f_bavail * disk.f_frsize / MEGABYTE));
 }
 
-/* Renaming keeps a partial file from being read, and spares a run that has mapped the old file. */
 static int save(const char *folder, const char *name, struct bytes contents)
 {
-    char partial[PATH_MAX + 64], path[PATH_MAX + 64];
-    (void)snprintf(partial, sizeof partial, "%s/distilbert.partial", folder);
+    static const struct file_kind any_kind;
+    char path[PATH_MAX + 64], why[600];
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);
-    if (cli_write_file(partial, contents) && rename(partial, path) == 0)
+    if (output_write(path, &any_kind, contents, why, sizeof why))
         return EXIT_DONE;
-    return cli_fail(EXIT_RUN_FAILED,
-                    "cannot write %s: %s; check your free space and quota, and try again",
-                    cli_clean(path), strerror(errno));
+    return cli_fail(EXIT_RUN_FAILED, "%s; check your free space and quota, and try again", why);
 }
 
 /* The license comes with Orrery, so that a folder given with --from need not contain it. */

@@ -1,6 +1,7 @@
 #include "cli/programs/latest_test.h"
 
 #include "cli/common/cli.h"
+#include "output/output.h"
 #include "storage/files.h"
 
 #include <stdio.h>
@@ -22,10 +23,11 @@ static bool locate_note(char path[NOTE_PATH_ROOM])
 /* A failure is not reported, because the test's own result matters more than this shortcut. */
 void latest_test_remember(const char *recording)
 {
-    char note[NOTE_PATH_ROOM];
+    static const struct file_kind any_kind;
+    char note[NOTE_PATH_ROOM], why[600];
     char *absolute = realpath(recording, NULL);
     if (locate_note(note))
-        (void)cli_write_file(note, bytes_str(absolute ? absolute : ""));
+        (void)output_write(note, &any_kind, bytes_str(absolute ? absolute : ""), why, sizeof why);
     free(absolute);
 }
 

@@ -4,6 +4,7 @@
 #include "base/roster.h"
 #include "check/report.h"
 #include "cli/common/cli.h"
+#include "output/output.h"
 
 #include <errno.h>
 #include <sys/stat.h>
@@ -98,15 +99,17 @@ static bool close_file(FILE *f)
     return (!f || fclose(f) == 0) && intact;
 }
 
-static bool write_results(const struct store *s, const struct check *check)
+static bool write_results(const struct store *s, const struct check *check, char *why,
+                          size_t why_size)
 {
+    static const struct file_kind any_kind; /* The folder is new. */
     char path[PATH_MAX_BYTES];
     struct buf text = {0};
     check_write_results(check, &text);
     if (!text.len)
         buf_printf(&text, "{:valid? :unknown}\n");
     (void)snprintf(path, sizeof path, "%s/results.edn", s->folder);
-    bool written = cli_write_file(path, buf_bytes(&text));
+    bool written = output_write(path, &any_kind, buf_bytes(&text), why, why_size);
     buf_free(&text);
     return written;
 }
@@ -120,8 +123,10 @@ bool store_close(struct store *s, const struct check *check, char *why, size_t w
         written = close_file(s->logs[s->n_logs - 1]) && written;
     if (!check)
         return true;
-    if (!written || !write_results(s, check))
+    if (!written)
         return report_write_error(s->folder, why, why_size);
+    if (!write_results(s, check, why, why_size))
+        return false;
     const char *time = strrchr(s->folder, '/') + 1;
     (void)snprintf(link, sizeof link, "%.*slatest", (int)(time - s->folder), s->folder);
     if (!replace_symlink(STORE_LATEST, path_within_store(s)) || !replace_symlink(link, time))

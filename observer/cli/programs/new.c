@@ -9,6 +9,7 @@
 #include "cluster/installed.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
+#include "output/output.h"
 #include "storage/files.h"
 
 #include <errno.h>
@@ -294,14 +295,19 @@ static bool add_statements(struct project *p)
 
 static int create_file(const char *path, const struct buf *contents, mode_t mode)
 {
+    static const struct file_kind any_kind;
+    char why[600];
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     if (fd < 0 && errno == EEXIST)
         return cli_fail(EXIT_BAD_USAGE,
                         "%s already exists, so nothing was written; name another folder",
                         cli_clean(path));
-    if (fd < 0 || close(fd) != 0 || !cli_write_file(path, buf_bytes(contents)))
+    if (fd < 0 || close(fd) != 0)
         return cli_fail(EXIT_RUN_FAILED, "cannot write %s: %s", cli_clean(path), strerror(errno));
-    return EXIT_DONE;
+    if (output_write(path, &any_kind, buf_bytes(contents), why, sizeof why))
+        return EXIT_DONE;
+    (void)unlink(path);
+    return cli_fail(EXIT_RUN_FAILED, "%s", why);
 }
 
 static bool create_folder(const char *path)

@@ -4,6 +4,7 @@
 #include "cli/common/cli.h"
 #include "cli/common/export_html.h"
 
+#include "base/lines.h"
 #include "check/report.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -14,8 +15,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 enum { NAMED_MAX = 8 }; /* Keys, on the terminal. */
 
@@ -184,28 +183,51 @@ static int write_html(const char *recording, uint64_t until, FILE *out)
     return EXIT_DONE;
 }
 
-/* A device that was written to is not ours to take away. */
-static bool is_file(const char *path)
+static bool is_jepsen_history(struct bytes start)
 {
-    struct stat s;
-    return stat(path, &s) == 0 && S_ISREG(s.st_mode);
+    return line_starts_with(start, "{:index ") || line_starts_with(start, HISTORY_SHORTENED);
+}
+
+/* After its tag and length, the first packet has its sequence number and a track descriptor. */
+static bool is_perfetto_trace(struct bytes start)
+{
+    return start.len > 6 && start.base[0] == '\n' &&
+           memcmp(start.base + 2, "\x50\x01\xe2\x03", 4) == 0;
+}
+
+static const struct file_kind *chosen_kind(void)
+{
+    static const struct {
+        const char *to;
+        struct file_kind kind;
+    } formats[] = {{"shiviz", {"a ShiViz log", .prefix = "(?<ordinal>"}},
+                   {"perfetto", {"a Perfetto trace", .matches = is_perfetto_trace}},
+                   {"clocks", {"an export of logical clocks", .prefix = "{\"event\":"}},
+                   {"jepsen", {"an exported history", .matches = is_jepsen_history}}};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+        if (to(formats[i].to))
+            return &formats[i].kind;
+    return &exported_page_kind;
 }
 
 /* `t` is NULL for a page. */
 static int export_to_file(const char *recording, struct timeline *t,
                           const struct export_options *options)
 {
+    char why[600];
+    struct output_file out = {.stream = stdout};
     bool standard = strcmp(given.out, "-") == 0;
-    FILE *out = standard ? stdout : fopen(given.out, "we");
-    if (!out)
-        return cli_fail(EXIT_BAD_USAGE, "cannot write %s: %s", given.out, strerror(errno));
-    int code = t ? write_export(t, options, out) : write_html(recording, options->to, out);
+    output_protect_input(recording);
+    if (!standard && !output_open(&out, given.out, chosen_kind(), why, sizeof why))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    int code =
+        t ? write_export(t, options, out.stream) : write_html(recording, options->to, out.stream);
     if (standard)
         return code;
-    if (fclose(out) != 0 && code == EXIT_DONE)
-        code = cli_fail(EXIT_RUN_FAILED, "cannot write %s: %s", given.out, strerror(errno));
-    if (code != EXIT_DONE && is_file(given.out))
-        unlink(given.out);
+    if (code != EXIT_DONE)
+        output_discard(&out);
+    else if (!output_commit(&out, why, sizeof why))
+        code = cli_fail(EXIT_RUN_FAILED, "%s", why);
     return code;
 }
 

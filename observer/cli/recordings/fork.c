@@ -8,6 +8,7 @@
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
+#include "output/output.h"
 #include "runs/fork.h"
 #include "session/past.h"
 #include "sim/program/program_pipes.h"
@@ -230,6 +231,7 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     const char *path = cli_recording(words.words[0]);
     if (access(path, F_OK) < 0 && run_name_ok(path) && !(path = recording_of(path)))
         return EXIT_BAD_USAGE;
+    output_protect_input(path);
     struct timeline *t = timeline_open(path, why, sizeof why);
     if (t && timeline_damage(t))
         cli_fail(0, "%s", timeline_damage(t));

@@ -17,6 +17,7 @@
 #include "sim/world/run_setup.h"
 #include "sim/world/settings.h"
 #include "timeline/pattern/pattern.h"
+#include "timeline/recording/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -625,7 +626,11 @@ int trial_run(const struct trial *t, const struct trial_watch *watch, struct out
     run.check = check_new_for(setup.world.groups, setup.world.n_groups);
     check_at_the_end(run.check);
     run.world = world_new(&setup.world, &sink, &run, why, why_size);
+    struct recorder *recorder = run.timeline ? timeline_recorder(run.timeline) : NULL;
+    if (recorder && !run.world && !recorder_keep_old_file(recorder))
+        (void)remove(watch->recording);
     if (run.world) {
+        recorder_replace_old_file(recorder);
         run_phases(&run);
         if (run.timeline)
             timeline_flush(run.timeline);

@@ -18,6 +18,7 @@
 #include "base/must.h"
 #include "base/now.h"
 #include "base/wire.h"
+#include "output/output.h"
 #include "recording.pb-c.h"
 #include "timeline/inside.h"
 
@@ -41,7 +42,9 @@ struct job {
 
 struct recorder {
     int fd;
-    char path[256];
+    char path[PATH_MAX];
+    int old_fd; /* Holds the lock on the recording that will be replaced, or is -1. */
+    struct output_file replacement;
     uint64_t bytes_max;
     bool may_wait;
     struct reading *reading;
@@ -83,7 +86,8 @@ static void stop(struct recorder *r, const char *reason)
 {
     if (!r->stopped)
         (void)snprintf(r->trouble, sizeof r->trouble,
-                       "recording stopped after e%llu: %s; the events up to that point are in %s",
+                       "recording stopped after e%llu: %.120s; the events up to that point are in "
+                       "%.255s",
                        (unsigned long long)reading_newest(r->reading), reason, r->path);
     r->stopped = true;
 }
@@ -353,35 +357,75 @@ const char *recorder_trouble(struct recorder *r)
 
 /* --- beginning and end --- */
 
-static int refuse(int fd, char *why, size_t why_size, const char *path, const char *what)
+static bool refuse(const struct recorder *r, const char *what, char *why, size_t why_size)
 {
-    (void)snprintf(why, why_size, "cannot record to %s: %s", path, what);
-    if (fd >= 0)
-        (void)close(fd);
-    return -1;
+    (void)snprintf(why, why_size, "cannot record to %.400s: %s", r->path, what);
+    return false;
 }
 
-/* An empty file for us alone: a new one, or a recording that is written over. */
-static int open_file(const char *path, char *why, size_t why_size)
+static bool lock_file(const struct recorder *r, int fd, char *why, size_t why_size)
 {
-    int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    if (fd < 0)
-        return refuse(fd, why, why_size, path, strerror(errno));
-    struct stat stat;
-    if (fstat(fd, &stat) < 0 || !S_ISREG(stat.st_mode))
-        return refuse(fd, why, why_size, path, "it is not a regular file");
-    if (flock(fd, LOCK_EX | LOCK_NB) < 0)
-        return refuse(fd, why, why_size, path, "another run is recording to it");
-    uint8_t header[ORR_FILE_HEADER];
-    uint32_t version;
-    ssize_t n = pread(fd, header, sizeof header, 0);
-    bool ours = n == (ssize_t)sizeof header && orr_file_check(header, &version) != ERROR_MALFORMED;
-    if (stat.st_size > 0 && !ours)
-        return refuse(fd, why, why_size, path,
-                      "it exists and is not a recording; choose another name");
-    if (ftruncate(fd, 0) < 0)
-        return refuse(fd, why, why_size, path, strerror(errno));
-    return fd;
+    struct stat opened, named;
+    if (fstat(fd, &opened) < 0 || !S_ISREG(opened.st_mode))
+        return refuse(r, "it is not a regular file", why, why_size);
+    /* Another run may have replaced the file since it was opened. */
+    if (flock(fd, LOCK_EX | LOCK_NB) < 0 || stat(r->path, &named) < 0 ||
+        named.st_ino != opened.st_ino)
+        return refuse(r, "another run is recording to it", why, why_size);
+    return true;
+}
+
+/* Opens the file for this run alone. If one exists, the run starts in a temporary file. */
+static bool open_file(struct recorder *r, char *why, size_t why_size)
+{
+    static const struct file_kind kind = {"a recording", .prefix = "\x89ORR\r\n\x1a\n",
+                                          .access = OUTPUT_PRIVATE};
+    r->fd = open(r->path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (r->fd >= 0)
+        return lock_file(r, r->fd, why, why_size);
+    if (errno == EEXIST)
+        r->old_fd = open(r->path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+    if (r->old_fd < 0)
+        return refuse(
+            r, errno == ELOOP ? "it is a symbolic link; name the file itself" : strerror(errno),
+            why, why_size);
+    if (!lock_file(r, r->old_fd, why, why_size) ||
+        !output_open(&r->replacement, r->path, &kind, why, why_size))
+        return false;
+    r->fd = open(r->replacement.temporary, O_RDWR | O_CLOEXEC);
+    return (r->fd >= 0 && flock(r->fd, LOCK_EX | LOCK_NB) == 0) ||
+           refuse(r, strerror(errno), why, why_size);
+}
+
+struct recorder *timeline_recorder(const struct timeline *t)
+{
+    return t->recorder;
+}
+
+bool recorder_keep_old_file(struct recorder *r)
+{
+    if (!r || r->old_fd < 0)
+        return false;
+    output_discard(&r->replacement);
+    (void)close(r->old_fd);
+    r->old_fd = -1;
+    return true;
+}
+
+void recorder_replace_old_file(struct recorder *r)
+{
+    char why[TIMELINE_WHY_MAX];
+    if (!r || r->old_fd < 0)
+        return;
+    if (!output_commit(&r->replacement, why, sizeof why)) {
+        lock(r);
+        if (!r->stopped)
+            (void)snprintf(r->trouble, sizeof r->trouble, "this run is not recorded: %.480s", why);
+        r->stopped = true;
+        unlock(r);
+    }
+    (void)close(r->old_fd);
+    r->old_fd = -1;
 }
 
 static int put_beginning(struct recorder *r, const Orrery__RunInfo *info)
@@ -430,17 +474,30 @@ static void recorder_free(struct recorder *r)
     free(r);
 }
 
+/* Leaves the path as it was before the recorder was created. */
+static struct recorder *give_up(struct recorder *r)
+{
+    if (!recorder_keep_old_file(r))
+        (void)unlink(r->path);
+    recorder_free(r);
+    return NULL;
+}
+
 struct recorder *recorder_new(const struct recorder_options *options, char *why, size_t why_size)
 {
-    int fd = open_file(options->path, why, why_size);
-    if (fd < 0)
-        return NULL;
     struct recorder *r = must_alloc(1, sizeof *r);
-    r->fd = fd;
+    r->old_fd = -1;
     (void)snprintf(r->path, sizeof r->path, "%s", options->path);
+    if (!open_file(r, why, why_size)) {
+        (void)recorder_keep_old_file(r);
+        if (r->fd >= 0)
+            (void)close(r->fd);
+        free(r);
+        return NULL;
+    }
     r->bytes_max = options->bytes_max;
     r->may_wait = options->may_wait;
-    r->reading = reading_live(fd);
+    r->reading = reading_live(r->fd);
     r->last = &r->first;
     r->zstd = ZSTD_createCCtx();
     CHECK(r->zstd);
@@ -448,18 +505,15 @@ struct recorder *recorder_new(const struct recorder_options *options, char *why,
     CHECK(pthread_cond_init(&r->work, NULL) == 0 && pthread_cond_init(&r->room, NULL) == 0);
     int status = put_beginning(r, options->info);
     if (status != 0) {
-        (void)snprintf(why, why_size, "cannot record to %s: %s", options->path,
-                       status == AT_CAP ? "the size limit is too small" : strerror(-status));
-        recorder_free(r);
-        return NULL;
+        (void)refuse(r, status == AT_CAP ? "the size limit is too small" : strerror(-status), why,
+                     why_size);
+        return give_up(r);
     }
     if (!start_thread(r)) {
         (void)snprintf(
             why, why_size,
             "too many processes to start a run: raise the limit (ulimit -u), or end other runs");
-        (void)unlink(options->path);
-        recorder_free(r);
-        return NULL;
+        return give_up(r);
     }
     return r;
 }
@@ -504,6 +558,7 @@ static void put_index(struct recorder *r, uint64_t holes)
 void recorder_end(struct recorder *r, const struct pyramid *pyramid,
                   const struct landmarks *landmarks, uint64_t holes)
 {
+    recorder_replace_old_file(r);
     recorder_flush(r);
     put_pyramid(r, pyramid);
     put_landmarks(r, landmarks);

@@ -24,6 +24,16 @@ struct recorder_options {
 /* NULL and a sentence when the file cannot be made, or is something else than a recording. */
 struct recorder *recorder_new(const struct recorder_options *options, char *why, size_t why_size);
 
+struct timeline;
+struct recorder *timeline_recorder(const struct timeline *t); /* NULL if nothing is recorded. */
+
+/* An older recording at the same path stays until it is replaced here, or by recorder_end(). Call
+ * this once the run has started, so that the new recording survives a kill. `r` may be NULL. */
+void recorder_replace_old_file(struct recorder *r);
+/* Gives up the new recording of a run that did not start. Returns false and does nothing if there
+ * was no older file, or if it has been replaced. `r` may be NULL. */
+bool recorder_keep_old_file(struct recorder *r);
+
 void recorder_schemas(struct recorder *r, struct bytes file_descriptor_set);
 void recorder_entry(struct recorder *r, const struct entry *e); /* Ordinals count on. */
 void recorder_tick(struct recorder *r);                         /* Hands over what is 50 ms old. */

@@ -3,6 +3,7 @@
 #include "base/crc32c.h"
 #include "base/errors.h"
 #include "timeline/pyramid.h"
+#include "timeline/recording/record.h"
 #include "timeline/timeline.h"
 #include "timeline/view/view.h"
 #include "unit/support/model.h"
@@ -415,6 +416,7 @@ static void blobs(void **state)
 static _Noreturn void record_for_ever(int pipe_fd)
 {
     struct timeline *t = recording(path, 0, true);
+    recorder_replace_old_file(timeline_recorder(t));
     for (uint64_t i = 1;; i++) {
         struct model_event e = {.seq = i, .mono_ns = i * 1000};
         model_wake(&e);
