@@ -141,12 +141,11 @@ static long exchange_limit(unsigned resource, const struct rlimit *next, struct 
                          : resource == RLIMIT_NOFILE ? FILES_MAX
                                                      : RLIM_INFINITY;
     struct rlimit before = {usual, usual};
-    if (!replays_version_1() &&
-        (resource >= RLIM_NLIMITS || (next && next->rlim_cur > next->rlim_max)))
+    if (resource >= RLIM_NLIMITS || (next && next->rlim_cur > next->rlim_max))
         return -EINVAL;
-    if (!replays_version_1() && is_chosen[resource])
+    if (is_chosen[resource])
         before = chosen[resource];
-    if (!replays_version_1() && next) {
+    if (next) {
         if (next->rlim_cur < usual && resource != RLIMIT_CORE && resource != RLIMIT_STACK)
             steps_warn("a lower limit on resource %u in setrlimit()", resource);
         chosen[resource] = *next;
@@ -159,12 +158,10 @@ static long exchange_limit(unsigned resource, const struct rlimit *next, struct 
 
 static long exchange_affinity(struct thread *t, const struct call *c)
 {
-    const long all = (1L << world_processors()) - 1;
+    const long all = (1L << NATIVE_PROCESSORS) - 1;
     long *mask = c->arg[2].pointer;
     const bool sets = c->number == SYS_sched_setaffinity;
     t = thread_find(c->arg[0].integer) ? thread_find(c->arg[0].integer) : t;
-    if (sets && replays_version_1())
-        return 0;
     if (!mask || c->arg[1].size < sizeof *mask || (sets && !(*mask & all)))
         return -EINVAL;
     if (sets)
@@ -236,7 +233,7 @@ long calls_attempt(struct thread *t, const struct call *c)
     static long (*const groups[])(struct thread *, const struct call *) = {
         futex_call,  clocks_call,  transfers_call, locks_call,  files_call,   readiness_call,
         timers_call, threads_call, signals_call,   memory_call, machine_call, cpu_specific_call};
-    long result = replays_version_1() ? CALL_UNKNOWN : options_call(c);
+    long result = options_call(c);
     for (size_t i = 0; result == CALL_UNKNOWN && i < COUNT(groups); i++)
         result = groups[i](t, c);
     if (result != CALL_UNKNOWN)

@@ -12,7 +12,7 @@
 bool clocks_is_wall_clock(int clock)
 {
     return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
-           (clock == CLOCK_REALTIME_ALARM && !replays_version_1());
+           clock == CLOCK_REALTIME_ALARM;
 }
 
 /* A negative number names the processor time of a particular thread or process. */
@@ -23,8 +23,7 @@ bool clocks_is_processor_time(int clock)
 
 bool clocks_is_valid_time(const struct timespec *time)
 {
-    return !time || replays_version_1() ||
-           (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
+    return !time || (time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < SECOND);
 }
 
 void clocks_follow_jump(int64_t jump)
@@ -92,7 +91,7 @@ static long sleep_for(struct thread *t, const struct timespec *duration, struct 
 
 static bool is_unknown_clock(int clock)
 {
-    return (clock > CLOCK_TAI || clock == CLOCK_TAI - 1) && !replays_version_1();
+    return clock > CLOCK_TAI || clock == CLOCK_TAI - 1;
 }
 
 long clocks_call(struct thread *t, const struct call *c)

@@ -17,8 +17,7 @@ static const char *name_thread(const struct thread *t, char text[NAME_SIZE])
     if (t->id == world.pid)
         return "the main thread";
     const bool has_own_name =
-        *t->name && (replays_version_1() ||
-                     strncmp(t->name, basename(world.executable), sizeof t->name - 1) != 0);
+        *t->name && strncmp(t->name, basename(world.executable), sizeof t->name - 1) != 0;
     (void)snprintf(text, NAME_SIZE, has_own_name ? "thread %d (%s)" : "thread %d",
                    t->id - world.pid + 1, t->name);
     return text;
@@ -71,13 +70,13 @@ bool deadlock_pool_is_blocked(void)
 {
     enum { UNCERTAIN_MAX = 2 };
     int workers = 0, blocked = 0;
-    for (size_t i = 0; threads.n >= (size_t)world_processors() && i < threads.n; i++) {
+    for (size_t i = 0; threads.n >= NATIVE_PROCESSORS && i < threads.n; i++) {
         const struct thread *t = threads.all[i];
         workers += t->in_pool;
         blocked +=
             t->in_pool && (t->state != THREAD_WAITING || t->reason == WAIT_TIME || t->in_transfer);
     }
-    return workers == world_processors() && blocked >= workers - UNCERTAIN_MAX;
+    return workers == NATIVE_PROCESSORS && blocked >= workers - UNCERTAIN_MAX;
 }
 
 void deadlock_report(void)
@@ -86,10 +85,8 @@ void deadlock_report(void)
     steps_log("orrery: deadlock: every thread is waiting, and none of them is reading stdin\n");
     for (size_t i = 0; i < threads.n && i < THREADS_LISTED; i++)
         describe_wait(threads.all[i]);
-    if (threads.n > THREADS_LISTED && replays_version_1())
-        steps_log("  (%zu threads in all)\n", threads.n);
-    else if (threads.n > THREADS_LISTED)
-        steps_log("  (%zu threads in all, on %d processors)\n", threads.n, world_processors());
+    if (threads.n > THREADS_LISTED)
+        steps_log("  (%zu threads in all, on %d processors)\n", threads.n, NATIVE_PROCESSORS);
     if (steps_unread_input() > 0)
         steps_log("The program has left its input unread.\n");
     steps_log("A thread that waits for a reply needs another thread to keep reading stdin.\n");

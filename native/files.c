@@ -73,7 +73,7 @@ long files_add(long fd, struct file file)
 
 static long add_duplicate(long fd, int original)
 {
-    if (files_add(fd, *files_get(original)) >= 0 && files[original] && !replays_version_1()) {
+    if (files_add(fd, *files_get(original)) >= 0 && files[original]) {
         release(fd);
         files[fd] = files[original];
         files[fd]->descriptors++;
@@ -83,7 +83,7 @@ static long add_duplicate(long fd, int original)
 
 long files_add_stream(long fd, int flags)
 {
-    const int packet_mode = flags & O_DIRECT && !replays_version_1() ? O_DIRECT : 0;
+    const int packet_mode = flags & O_DIRECT ? O_DIRECT : 0;
     if (fd >= 0)
         (void)fcntl((int)fd, F_SETFL, O_NONBLOCK | packet_mode);
     return files_add(fd, (struct file){.kind = FILE_STREAM, .blocks = !(flags & O_NONBLOCK)});
@@ -131,7 +131,7 @@ void files_add_received(int fd)
 void files_open_temporary_folder(void)
 {
     const char *path = getenv(LAUNCHER_TMPDIR);
-    const int fd = path && !replays_before_version_3() ? open(path, O_RDONLY | O_DIRECTORY) : -1;
+    const int fd = path ? open(path, O_RDONLY | O_DIRECTORY) : -1;
     if (fd >= 0) {
         (void)dup2(fd, TEMPORARY_FD);
         close(fd);
@@ -180,7 +180,7 @@ static long open_system_file(const char *path)
                        (uintptr_t)world.main_stack, (uintptr_t)world.main_stack + MAIN_STACK_SIZE);
     else if (strcmp(path, "/sys/devices/system/cpu/online") == 0 ||
              strcmp(path, "/sys/devices/system/cpu/possible") == 0)
-        (void)snprintf(text, sizeof text, "0-%d\n", world_processors() - 1);
+        (void)snprintf(text, sizeof text, "0-%d\n", NATIVE_PROCESSORS - 1);
     else
         return -ENOENT;
     return open_text(text);
@@ -191,7 +191,7 @@ static int match_number(const char *path, const char *prefix, const char *suffix
 {
     const size_t length = strlen(prefix);
     char *end = NULL;
-    if (replays_version_1() || strncmp(path, prefix, length) != 0 || !isdigit(path[length]))
+    if (strncmp(path, prefix, length) != 0 || !isdigit(path[length]))
         return -1;
     const long number = strtol(path + length, &end, 10);
     return strcmp(end, suffix) == 0 && number <= INT_MAX ? (int)number : -1;
@@ -212,8 +212,6 @@ static long reopen(int fd, const struct call *c)
 {
     struct file file = *files_get(fd);
     const int flags = c->arg[2].integer;
-    if (replays_version_1())
-        return files_add(kernel_result(dup(fd)), file);
     if (fd >= FILES_MAX)
         return -ENOENT;
     if (file.kind == FILE_PLAIN || file.kind == FILE_RANDOM)
@@ -282,9 +280,8 @@ static long control_descriptor(struct file *f, const struct call *c)
     const int command = c->arg[1].integer;
     if (command == F_SETFL && is_stream(f)) {
         f->blocks = !(c->arg[2].integer & O_NONBLOCK);
-        if (!replays_version_1())
-            (void)fcntl(c->arg[0].integer, F_SETFL,
-                        O_NONBLOCK | (c->arg[2].integer & (O_DIRECT | O_ASYNC)));
+        (void)fcntl(c->arg[0].integer, F_SETFL,
+                    O_NONBLOCK | (c->arg[2].integer & (O_DIRECT | O_ASYNC)));
         return 0;
     }
     long result = calls_forward(c);
@@ -302,15 +299,14 @@ static long control_device(struct file *f, const struct call *c)
     }
     if (command == FIONREAD && f->kind == FILE_INPUT)
         steps_use_pipe();
-    const bool is_known = command == FIONBIO || command == FIONREAD || command == FIOCLEX;
-    return is_known || !replays_version_1() ? calls_forward(c) : -ENOTTY;
+    return calls_forward(c);
 }
 
 static long set_socket_option(struct file *f, const struct call *c)
 {
     const int level = c->arg[1].integer, option = c->arg[2].integer;
     const struct timeval *time = c->arg[3].pointer;
-    if (f->kind == FILE_SOCKET || replays_version_1())
+    if (f->kind == FILE_SOCKET)
         return 0;
     const bool is_timeout = level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO);
     long result = calls_forward(c);

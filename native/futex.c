@@ -86,9 +86,8 @@ long futex_call(struct thread *t, const struct call *c)
     const union argument *a = c->arg;
     const int operation = a[1].integer & FUTEX_CMD_MASK;
     /* Linux wakes one thread even if the limit is lower. */
-    const int limit = a[2].integer < 1 && !replays_version_1() ? 1 : a[2].integer;
-    if ((operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET) && a[5].word == 0 &&
-        !replays_version_1())
+    const int limit = a[2].integer < 1 ? 1 : a[2].integer;
+    if ((operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET) && a[5].word == 0)
         return -EINVAL;
     switch (operation) {
     case FUTEX_WAIT:

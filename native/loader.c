@@ -135,7 +135,7 @@ static void push_string(struct first_frame *f, const char *text)
 static void push_arguments(struct first_frame *f, char **command)
 {
     push_word(f, 0); /* The number of arguments goes here. */
-    const char *name = replays_before_version_3() ? NULL : getenv(NATIVE_NAME);
+    const char *name = getenv(NATIVE_NAME);
     push_string(f, name ? name : command[0]);
     /* The JVM's performance counters are in a file that all processes share, and its optimizing
      * compiler costs more time than it saves in a short run. The user's options override these. */
@@ -172,7 +172,6 @@ static bool is_withheld(const char *variable)
     static const char *const always[] = {
         "ORRERY_", "NODE_OPTIONS=", "PYTHONPATH=", "_=",       "SHELL=",    "SHLVL=",
         "PWD=",    "OLDPWD=",       "LINES=",      "COLUMNS=", "WINDOWID=", NULL};
-    static const char *const in_version_1[] = {"TERM", "TMUX", "SSH_", "XDG_", NULL};
     static const char *const of_session[] = {"TERM=",
                                              "TERM_PROGRAM=",
                                              "TERM_PROGRAM_VERSION=",
@@ -188,8 +187,7 @@ static bool is_withheld(const char *variable)
                                              "XDG_STATE_HOME=",
                                              "XDG_SESSION_",
                                              NULL};
-    return has_any_prefix(variable, always) ||
-           has_any_prefix(variable, replays_version_1() ? in_version_1 : of_session);
+    return has_any_prefix(variable, always) || has_any_prefix(variable, of_session);
 }
 
 /* Returns whether a wrapper has set or removed a variable, which is given as NAME=VALUE. */
@@ -205,18 +203,15 @@ static bool is_replaced(const char *variable)
     return false;
 }
 
-/* In version 1, a program that `cargo run` had built did not get Cargo's variables. */
 static void push_environment(struct first_frame *f)
 {
     static const char temporary[] = "TMPDIR=" TEMPORARY_FOLDER;
-    const bool uses_wrapper = !replays_version_1() || !getenv(NATIVE_SET_PREFIX "CARGO_PKG_NAME");
     const bool sets_temporary = files_has_temporary_folder() && !is_replaced(temporary);
     for (char **variable = environ; *variable; variable++) {
-        const char *set = uses_wrapper ? skip_prefix(*variable, NATIVE_SET_PREFIX) : NULL;
+        const char *set = skip_prefix(*variable, NATIVE_SET_PREFIX);
         if (set)
             push_string(f, set);
-        else if ((world.probing || !is_withheld(*variable)) &&
-                 !(uses_wrapper && is_replaced(*variable)) &&
+        else if ((world.probing || !is_withheld(*variable)) && !is_replaced(*variable) &&
                  !(sets_temporary && skip_prefix(*variable, "TMPDIR=")))
             push_string(f, *variable);
     }

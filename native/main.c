@@ -18,7 +18,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-struct world world = {.rules = SCHEDULING_RULES};
+struct world world;
 
 static _Noreturn void run_incarnation(char **command, bool *wants_reset)
 {

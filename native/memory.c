@@ -57,7 +57,7 @@ long memory_map(size_t address, size_t size, int protection, int flags, int fd, 
     if (flags & (MAP_FIXED | MAP_FIXED_NOREPLACE))
         return map_at(address, size, protection, flags, fd, offset);
     flags |= MAP_FIXED_NOREPLACE;
-    if (flags & MAP_32BIT && !replays_version_1())
+    if (flags & MAP_32BIT)
         return map_low(size, protection, flags, fd, offset);
     size_t hint = address - address % PAGE_BYTES;
     long result = -ENOMEM;

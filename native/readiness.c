@@ -29,7 +29,7 @@ static bool watch_for_input(int fd)
 
 static bool is_never_writable(int fd)
 {
-    return files_get(fd)->is_timer && !replays_version_1();
+    return files_get(fd)->is_timer;
 }
 
 /* Linux stores the remaining time in the timeout. Later attempts ignore that value. */
@@ -39,7 +39,7 @@ static long wait_unless_ready(struct thread *t, long ready, bool for_input,
     long result = kernel_result(ready);
     if (ready == 0)
         result = thread_wait(t, for_input ? WAIT_INPUT : WAIT_FILE, clocks_duration(timeout), 0);
-    if (timeout && t->state == THREAD_WAITING && t->deadline != NEVER && !replays_version_1())
+    if (timeout && t->state == THREAD_WAITING && t->deadline != NEVER)
         *timeout = clocks_timespec(t->deadline > world.now ? t->deadline - world.now : 0);
     return result;
 }

@@ -72,7 +72,7 @@ static siginfo_t take_from(struct thread *t, uint64_t set)
         queue[k] = queue[k + 1];
     if (find_queued(pending, number) == queue_length)
         *pending &= ~bit_of(number);
-    if (info.si_code == SI_TIMER && !replays_before_version_3())
+    if (info.si_code == SI_TIMER)
         timers_note_accepted(&info);
     return info;
 }
@@ -98,15 +98,14 @@ bool signals_drop_ignored(struct thread *t)
 {
     bool dropped = false;
     for (int number = 1; number <= SIGNAL_MAX && signals_are_pending(t); number++)
-        while (is_ignored(number) && !replays_version_1() &&
-               take_from(t, bit_of(number) & ~t->signal_mask).si_signo)
+        while (is_ignored(number) && take_from(t, bit_of(number) & ~t->signal_mask).si_signo)
             dropped = true;
     return dropped;
 }
 
 static uint64_t without_unblockable(uint64_t mask)
 {
-    return mask & ~(bit_of(SIGKILL) | (replays_version_1() ? 0 : bit_of(SIGSTOP)));
+    return mask & ~(bit_of(SIGKILL) | bit_of(SIGSTOP));
 }
 
 static void set_mask(struct thread *t, uint64_t mask)
@@ -117,7 +116,7 @@ static void set_mask(struct thread *t, uint64_t mask)
 
 void signals_set_call_mask(struct thread *t, const uint64_t *mask)
 {
-    if (!mask || t->has_call_mask || replays_version_1())
+    if (!mask || t->has_call_mask)
         return;
     t->usual_mask = t->signal_mask;
     t->has_call_mask = true;
@@ -164,7 +163,7 @@ static struct thread *choose_recipient(int number)
 {
     for (size_t i = 0; i < threads.n; i++) {
         struct thread *t = threads.all[i];
-        if (!(t->signal_mask & bit_of(number)) || (replays_version_1() && waits_for_signal(t)))
+        if (!(t->signal_mask & bit_of(number)))
             return t;
     }
     return NULL;
@@ -188,30 +187,16 @@ static bool merge(const uint64_t *set, const siginfo_t *info)
     return false;
 }
 
-/* Before version 3, the latest signal of each number described all pending signals of that number.
- */
-static bool merge_without_queue(const uint64_t *set, siginfo_t *info)
-{
-    if (replays_version_1())
-        info->si_code = SI_TKILL;
-    if (info->si_code == SI_TIMER)
-        info->si_timerid = info->si_overrun = 0;
-    for (size_t i = 0; i < queue_length; i++)
-        if (queue[i].info.si_signo == info->si_signo)
-            queue[i].info = *info;
-    return *set & bit_of(info->si_signo);
-}
-
 long signals_send_info(struct thread *to, siginfo_t info)
 {
     const int number = info.si_signo;
     if (number <= 0 || number > SIGNAL_MAX)
         return number ? -EINVAL : 0;
     to = to ? to : choose_recipient(number);
-    if (is_ignored(number) && (replays_version_1() || (to && !(to->signal_mask & bit_of(number)))))
+    if (is_ignored(number) && to && !(to->signal_mask & bit_of(number)))
         return 0;
     uint64_t *pending = to ? &to->pending_signals : &pending_for_process;
-    if (!(replays_before_version_3() ? merge_without_queue(pending, &info) : merge(pending, &info)))
+    if (!merge(pending, &info))
         enqueue(pending, &info);
     for (size_t i = 0; i < threads.n; i++)
         threads.all[i]->woken |= (!to || threads.all[i] == to) && waits_for_signal(threads.all[i]);
@@ -239,13 +224,6 @@ static long send_to_thread(int id, int number)
     return to ? signals_send(to, number, SI_TKILL) : -ESRCH;
 }
 
-static long send_to_process(struct thread *sender, int number)
-{
-    const bool stays =
-        replays_version_1() && number > 0 && number <= SIGNAL_MAX && !choose_recipient(number);
-    return signals_send(stays ? sender : NULL, number, SI_USER);
-}
-
 /* Stores `*value` in `*previous`, and replaces it with `*next`. Both pointers may be NULL or equal.
  */
 static long exchange(void *value, size_t size, const void *next, void *previous)
@@ -268,7 +246,7 @@ static long change_mask(struct thread *t, int how, const uint64_t *set, uint64_t
                     : how == SIG_BLOCK   ? t->signal_mask | *set
                     : how == SIG_UNBLOCK ? t->signal_mask & ~*set
                                          : *set;
-    if (set && how != SIG_BLOCK && how != SIG_UNBLOCK && how != SIG_SETMASK && !replays_version_1())
+    if (set && how != SIG_BLOCK && how != SIG_UNBLOCK && how != SIG_SETMASK)
         return -EINVAL;
     if (previous)
         *previous = t->signal_mask;
@@ -279,11 +257,11 @@ static long change_mask(struct thread *t, int how, const uint64_t *set, uint64_t
 /* Ignoring a signal discards it even where it is blocked. */
 static long change_action(int number, const struct signal_action *next, void *previous)
 {
-    const bool is_fixed = next && (number == SIGKILL || number == SIGSTOP) && !replays_version_1();
+    const bool is_fixed = next && (number == SIGKILL || number == SIGSTOP);
     if (number < 1 || number > SIGNAL_MAX || is_fixed)
         return -EINVAL;
     (void)exchange(&actions[number], sizeof *actions, next, previous);
-    for (size_t i = 0; next && is_ignored(number) && !replays_version_1() && i < threads.n; i++)
+    for (size_t i = 0; next && is_ignored(number) && i < threads.n; i++)
         while (take_from(threads.all[i], bit_of(number)).si_signo) {
         }
     return 0;
@@ -314,8 +292,7 @@ static long wait_for_signal(struct thread *t, const uint64_t *set, siginfo_t *in
     if (!taken.si_signo)
         return thread_wait(t, WAIT_SIGNAL, clocks_duration(timeout), -EAGAIN);
     if (info)
-        *info = replays_version_1() ? (siginfo_t){.si_signo = taken.si_signo, .si_code = SI_TKILL}
-                                    : taken;
+        *info = taken;
     return taken.si_signo;
 }
 
@@ -352,7 +329,7 @@ long signals_call(struct thread *t, const struct call *c)
     case SYS_kill:
         if (a[0].integer != world.pid && a[0].integer != 0)
             return -ESRCH;
-        return send_to_process(t, a[1].integer);
+        return signals_send(NULL, a[1].integer, SI_USER);
     default:
         return CALL_UNKNOWN;
     }

@@ -257,7 +257,7 @@ static void seed_world(uint64_t seed)
  * microseconds, so the added nanoseconds cannot change the order of two nodes' timestamps. */
 static int64_t draw_delay(int64_t limit)
 {
-    return replays_version_1() ? 0 : (int64_t)(random_next(&world.time_random) % (uint64_t)limit);
+    return (int64_t)(random_next(&world.time_random) % (uint64_t)limit);
 }
 
 /* Returns whether the step has a message. */
@@ -265,7 +265,7 @@ static bool read_step(void)
 {
     static char *line;
     static size_t capacity;
-    int64_t now_us, wall_us, seed, rules;
+    int64_t now_us, wall_us, seed;
     ssize_t size = getline(&line, &capacity, steps);
     char *at = line;
     if (size <= 0 || !parse_field(&at, "{\"now\":", &now_us) ||
@@ -279,19 +279,10 @@ static bool read_step(void)
     world.now = step_time > world.now ? step_time : world.now;
     if (parse_field(&at, ",\"seed\":", &seed))
         seed_world((uint64_t)seed);
-    if (parse_field(&at, ",\"rules\":", &rules)) {
-        if (rules > SCHEDULING_RULES)
-            steps_refuse("the recording needs version %" PRId64 " of the scheduling rules, which "
-                         "only a newer release of Orrery has",
-                         rules);
-        world.rules = (int)rules;
-    }
-    if (!replays_version_1()) {
-        const int64_t now = step_time + draw_delay(MICROSECOND);
-        world.now = now > world.now ? now : world.now + 1;
-        if (wall_jump)
-            clocks_follow_jump(wall_jump);
-    }
+    const int64_t now = step_time + draw_delay(MICROSECOND);
+    world.now = now > world.now ? now : world.now + 1;
+    if (wall_jump)
+        clocks_follow_jump(wall_jump);
     if (*at != ',')
         return false;
     *at = '{';
@@ -330,7 +321,7 @@ void steps_greet(int feed)
 static int64_t watch_workers(void)
 {
     static bool warned;
-    if (replays_version_1() || warned || silent_since == NEVER || !deadlock_pool_is_blocked())
+    if (warned || silent_since == NEVER || !deadlock_pool_is_blocked())
         return NEVER;
     if (world.now < silent_since + UNREAD_WARNING)
         return silent_since + UNREAD_WARNING;

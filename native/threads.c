@@ -42,7 +42,7 @@ struct thread *thread_new(void)
     if (!t)
         steps_die(SIGKILL);
     *t = (struct thread){.id = world.pid + created++, .signal_stack.ss_flags = SS_DISABLE};
-    if (created == 1 && !replays_version_1())
+    if (created == 1)
         (void)snprintf(t->name, sizeof t->name, "%.15s", basename(world.executable));
     threads.all[threads.n++] = t;
     return t;
@@ -134,9 +134,8 @@ static long start_thread(const struct thread *parent, const struct call *c)
     struct thread *t = thread_new();
     t->signal_mask = parent->signal_mask;
     t->affinity = parent->affinity;
-    t->in_pool = t->id - world.pid <= world_processors();
-    if (!replays_version_1())
-        memcpy(t->name, parent->name, sizeof t->name);
+    t->in_pool = t->id - world.pid <= NATIVE_PROCESSORS;
+    memcpy(t->name, parent->name, sizeof t->name);
     uint32_t *child_id = cpu_clone(t, parent, c);
     if (flags & CLONE_PARENT_SETTID)
         *(int *)c->arg[2].pointer = t->id;
@@ -149,8 +148,7 @@ static long start_thread(const struct thread *parent, const struct call *c)
 
 static void end_thread(struct thread *t, int code)
 {
-    if (!replays_version_1())
-        futex_abandon_mutexes(t);
+    futex_abandon_mutexes(t);
     signals_discard_pending(t);
     if (t->clear_on_exit) {
         *t->clear_on_exit = 0;
@@ -174,7 +172,7 @@ static long control_thread(struct thread *t, const struct call *c)
         (void)snprintf(t->name, sizeof t->name, "%.15s", name);
     else if (option == PR_GET_NAME)
         memcpy(name, t->name, sizeof t->name);
-    else if (!replays_version_1())
+    else
         return options_control_process(c);
     return 0;
 }
@@ -237,8 +235,7 @@ static bool attempt_call(struct thread *t)
 static bool is_restartable(const struct thread *t)
 {
     const long number = cpu_read_call(t).number;
-    return t->deadline == NEVER &&
-           (number == SYS_futex || (replays_version_1() ? number == SYS_read : t->in_transfer));
+    return t->deadline == NEVER && (number == SYS_futex || t->in_transfer);
 }
 
 /* Interrupts the thread's wait if it has a signal, and returns whether it had one. */

@@ -47,8 +47,6 @@ static void notify(struct signal_timer *s, int64_t expirations)
     const bool to_thread = s->event.sigev_notify == SIGEV_THREAD_ID;
     struct thread *to = to_thread ? thread_find(s->event._sigev_un._tid) : NULL;
     const int overruns = expirations > INT_MAX ? INT_MAX : (int)expirations - 1;
-    if (replays_before_version_3())
-        s->overruns = overruns;
     if (s->event.sigev_notify == SIGEV_NONE || (to_thread && !to))
         return;
     if (s == &signal_timers[ALARM_TIMER]) {
@@ -114,19 +112,16 @@ static long set_timer(struct timer *timer, bool absolute, struct itimerspec next
     (void)read_timer(timer, previous);
     timer->armed = clocks_duration(&next.it_value) != 0 && timeout != NEVER;
     timer->on_wall_clock = absolute && clocks_is_wall_clock(timer->clock);
-    timer->deadline =
-        world.now + (!timer->armed || (timeout < 0 && replays_version_1()) ? 0 : timeout);
+    timer->deadline = world.now + (timer->armed ? timeout : 0);
     timer->interval = interval == NEVER ? 0 : interval;
     return 0;
 }
 
 static long create_timer_file(int clock, int flags)
 {
-    if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME &&
-        !replays_version_1())
+    if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
         return -EINVAL;
-    const int kept = replays_version_1() ? 0 : flags & TFD_CLOEXEC;
-    long fd = files_add_stream(kernel_result(eventfd(0, kept)), flags);
+    long fd = files_add_stream(kernel_result(eventfd(0, flags & TFD_CLOEXEC)), flags);
     files_get((int)fd)->timer.clock = clock;
     files_get((int)fd)->is_timer = has_timer_files = true;
     return fd;
@@ -140,15 +135,14 @@ static long use_timer_file(const struct call *c)
     const struct itimerspec *next = a[2].pointer;
     if (sets && !is_valid_setting(next))
         return -EINVAL;
-    if (replays_version_1() ? sets && f->kind != FILE_STREAM : !f->is_timer)
-        return replays_version_1() || fcntl(a[0].integer, F_GETFD) >= 0 ? -EINVAL : -EBADF;
+    if (!f->is_timer)
+        return fcntl(a[0].integer, F_GETFD) >= 0 ? -EINVAL : -EBADF;
     if (!sets)
         return read_timer(&f->timer, a[1].pointer);
     long result = set_timer(&f->timer, a[1].integer & TFD_TIMER_ABSTIME, *next, a[3].pointer);
     if (result == 0) /* Setting a timer discards its expirations. */
         (void)eventfd_read(a[0].integer, &(eventfd_t){0});
-    if (!replays_version_1())
-        (void)timers_fire();
+    (void)timers_fire();
     return result;
 }
 
@@ -185,7 +179,7 @@ static long use_signal_timer(const struct call *c)
     struct signal_timer *s = &signal_timers[a[0].word + 1];
     if (c->number == SYS_timer_settime) {
         const struct itimerspec next = *(struct itimerspec *)a[2].pointer;
-        s->overruns = replays_before_version_3() ? s->overruns : 0;
+        s->overruns = 0;
         if (clocks_is_processor_time(s->timer.clock))
             return skip_processor_timer(clocks_duration(&next.it_value) != 0, a[3].pointer,
                                         sizeof next);

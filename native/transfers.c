@@ -81,7 +81,7 @@ static long transfer_emulated(struct thread *t, const struct file *f, const stru
 static long move_once(const struct call *c)
 {
     const long result = calls_forward(c);
-    if (result < 0 || (c->number != SYS_sendmsg && c->number != SYS_recvmsg) || replays_version_1())
+    if (result < 0 || (c->number != SYS_sendmsg && c->number != SYS_recvmsg))
         return result;
     struct msghdr *message = c->arg[1].pointer;
     for (struct cmsghdr *h = CMSG_FIRSTHDR(message); h; h = CMSG_NXTHDR(message, h)) {
@@ -149,7 +149,7 @@ static void signal_broken_pipe(struct thread *t, const struct transfer *x)
 {
     int type = SOCK_STREAM;
     (void)getsockopt(x->fd, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type});
-    if (type == SOCK_STREAM && !(x->flags & MSG_NOSIGNAL) && !replays_version_1())
+    if (type == SOCK_STREAM && !(x->flags & MSG_NOSIGNAL))
         (void)signals_send(t, SIGPIPE, SI_USER);
 }
 
@@ -172,11 +172,10 @@ static long transfer(struct thread *t, const struct call *c)
         return transfer_emulated(t, f, &x);
     if (f->kind == FILE_SOCKET)
         steps_refuse("it opens a socket");
-    if (f->is_timer && !x.reads && !x.needs_socket && !replays_version_1())
+    if (f->is_timer && !x.reads && !x.needs_socket)
         return -EINVAL;
     const bool is_input = f->kind == FILE_INPUT, blocks = f->blocks && !(x.flags & MSG_DONTWAIT);
-    const bool whole =
-        f->kind == FILE_STREAM && blocks && !replays_version_1() && must_move_everything(&x);
+    const bool whole = f->kind == FILE_STREAM && blocks && must_move_everything(&x);
     long result = is_input ? read_input(c) : whole ? move_everything(t, &x, c) : move_once(c);
     if (result == -EAGAIN && x.reads && blocks && f->kind == FILE_STREAM && is_shut_down(x.fd))
         return (long)t->transferred;
@@ -192,7 +191,7 @@ static long transfer(struct thread *t, const struct call *c)
     if (result == -EPIPE)
         signal_broken_pipe(t, &x);
     /* An empty datagram changes a stream too. */
-    const bool changed = result > 0 || (result == 0 && !is_input && !replays_version_1());
+    const bool changed = result > 0 || (result == 0 && !is_input);
     if (changed && (is_input ? steps_input_was_read((size_t)result) : f->kind == FILE_STREAM))
         threads_wake_file_waiters();
     return result;

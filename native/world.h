@@ -31,30 +31,13 @@ struct world {
     int64_t started;
     /* The generators are separate, so that drawing a UUID never changes the order of threads. */
     uint64_t data_random, order_random, time_random;
-    int pid, rules;
+    int pid;
     char executable[PATH_MAX];
     char *main_stack;        /* The lowest address of the first thread's stack. */
     bool probing, debugging; /* See cluster/native_launcher.h. */
 };
 
 extern struct world world;
-
-/* Version 1 differs from Linux in many details, which its recordings depend on. */
-static inline bool replays_version_1(void)
-{
-    return world.rules == 1;
-}
-
-/* Before version 3, pending signals had no queue, and the program shared the machine's TMPDIR. */
-static inline bool replays_before_version_3(void)
-{
-    return world.rules < 3;
-}
-
-static inline int world_processors(void)
-{
-    return replays_version_1() ? 2 : NATIVE_PROCESSORS;
-}
 
 /* Returns the next number of a SplitMix64 generator. */
 static inline uint64_t random_next(uint64_t *state)

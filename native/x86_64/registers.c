@@ -66,8 +66,7 @@ uint64_t cpu_hash_state(const struct thread *t)
     const size_t above = depth <= HASHED_STACK_MAX ? depth : PAGE_BYTES - offset;
     uint64_t hash = hash_words(0, t->registers.general, (REG_EFL + 1) * sizeof(greg_t));
     hash = hash_words(hash, vectors->_xmm, sizeof vectors->_xmm);
-    if (!replays_version_1())
-        hash = hash_words(hash, vectors->_st, sizeof vectors->_st);
+    hash = hash_words(hash, vectors->_st, sizeof vectors->_st);
     return hash_words(hash, (const void *)(top - below), below + above);
 }
 

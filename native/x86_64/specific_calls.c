@@ -38,7 +38,7 @@ static long translate_select(struct thread *t, struct call c)
     c.number = SYS_pselect6;
     c.arg[5].pointer = NULL;
     long result = calls_attempt(t, &c);
-    if (given && !replays_version_1())
+    if (given)
         TIMESPEC_TO_TIMEVAL(given, &timeout);
     return result;
 }
@@ -57,7 +57,7 @@ static long translate_dup2(struct thread *t, int from, int to)
 {
     if (from != to)
         return translate(t, SYS_dup3, from, to, 0, 0);
-    return replays_version_1() || fcntl(from, F_GETFD) >= 0 ? to : -EBADF;
+    return fcntl(from, F_GETFD) >= 0 ? to : -EBADF;
 }
 
 static long read_seconds(struct thread *t, time_t *into)

@@ -6,8 +6,8 @@
 
 /* The version of the scheduling rules, which every recording and every printed command names. Any
  * change to the choice of a thread, a deadline, an address, a random number or the environment can
- * alter the run of every seed. Such a change must raise this number, and keep the old behavior for
- * a step that asks for an older version. tests/programs/native.py pins the output of each. */
+ * alter the run of every seed. Such a change must raise this number, so that Orrery refuses to
+ * repeat older runs. tests/programs/native.py pins the output of the current version. */
 enum { SCHEDULING_RULES = 3 };
 
 /* The program gets the simulator's whole environment, so that it shows whether it would speak the

@@ -4,6 +4,7 @@
 #include "base/lines.h"
 #include "base/must.h"
 #include "base/wire.h"
+#include "cluster/native_launcher.h"
 #include "cluster/wrap.h"
 #include "codec/json.h"
 #include "course/try_notice.h"
@@ -108,7 +109,6 @@ static void add_step(void *ctx, uint64_t now_us, const Orrery__ProgramStep *save
     r->steps[r->n++] = (struct replay_step){
         .input = {.now = now_us * 1000,
                   .clock_offset_us = saved->clock_offset_us,
-                  .scheduling_rules = saved->scheduling_rules,
                   .wall_ns = (int64_t)((now_us + (uint64_t)saved->wall_offset_us) * 1000),
                   .seed = saved->seed,
                   .line = bytes_of(line, saved->message.len)},
@@ -282,6 +282,28 @@ static void find_related_steps(struct replay *r)
             first + RELATED_STEPS_MAX < r->target ? r->target - RELATED_STEPS_MAX : first;
 }
 
+static void note_scheduling_rules(void *ctx, uint64_t now_us, const Orrery__ProgramStep *step)
+{
+    (void)now_us;
+    if (step->scheduling_rules)
+        *(uint32_t *)ctx = step->scheduling_rules;
+}
+
+bool replay_check_scheduling_rules(struct timeline *t, char *why, size_t why_size)
+{
+    uint32_t version = SCHEDULING_RULES;
+    program_steps_read(t, note_scheduling_rules, &version);
+    if (version == SCHEDULING_RULES)
+        return true;
+    (void)snprintf(why, why_size,
+                   "this recording cannot be debugged or forked, because its native program ran "
+                   "under version %" PRIu32 " of the scheduling rules, and this release has only "
+                   "version %d. You can still open and check it. Run the test again to make a new "
+                   "recording",
+                   version, SCHEDULING_RULES);
+    return false;
+}
+
 static bool refuse_recording(const char *reason, char *why, size_t why_size)
 {
     (void)snprintf(
@@ -307,6 +329,8 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
         return refuse_recording("its nodes did not run your own program", why, why_size);
     if (!timeline_info(t)->simulated)
         return refuse_recording("it was made on real processes", why, why_size);
+    if (!replay_check_scheduling_rules(t, why, why_size))
+        return false;
     if (!timeline_get(t, event, &e)) {
         (void)snprintf(why, why_size,
                        "cannot read e%" PRIu64 "; the recording contains e1 to e%" PRIu64, event,

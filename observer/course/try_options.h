@@ -61,11 +61,11 @@ struct try_options {
     uint64_t port;          /* The port of the web page (see cli/common/page.h). */
     bool no_open;
 
-    bool simulated; /* True if the test runs in the simulator (--sim or --seeds). */
-    uint64_t seeds; /* The number of seeds to run, or 0 if --seeds was not given. */
-    /* The versions of the simulator's and the native launcher's behavior, or 0 for the latest. */
-    uint32_t edition, scheduling_rules;
-    uint32_t jobs; /* The number of workers. 0 means one per processor. */
+    bool simulated;            /* True if the test runs in the simulator (--sim or --seeds). */
+    uint64_t seeds;            /* The number of seeds to run, or 0 if --seeds was not given. */
+    uint32_t edition;          /* 0 selects the latest. */
+    uint32_t scheduling_rules; /* The version that a printed command names, or 0 for none. */
+    uint32_t jobs;             /* The number of workers. 0 means one per processor. */
     bool no_shrink;
     uint32_t shrink_steps; /* The budget for shrinking (see try_shrink_steps()), or 0. */
     bool sandbox; /* The run has no end and no planned faults, and the user sends the requests. */

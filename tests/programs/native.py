@@ -19,8 +19,8 @@ SEED = os.environ.get("ORRERY_SEED", "1")
 SHORT = f"unique-ids --nodes 1 --faults none --rate 10 --for 1s --seed {SEED} --jobs 1 --headless --verbose"
 
 SEQUENCES = int(os.environ.get("ORRERY_SEQUENCES", "300"))
-# The output of pinned.c under each version of the scheduling rules. A released hash never changes.
-PINNED = {1: "1b5576e3220c9365", 2: "f39743b28918d709", 3: "f39743b28918d709"}
+# The output of pinned.c can change only together with the version of the scheduling rules.
+RULES, PINNED = 3, "f39743b28918d709"
 
 # This program speaks the step protocol without looking at the environment, and only after a delay.
 SPEAKER = r"""#include <poll.h>
@@ -111,11 +111,10 @@ class Launcher(Case):
             self.assertEqual(on_linux.split(), simulated.split(), on_linux)
         self.assertEqual((len(expected), len(found)), (SEQUENCES, SEQUENCES))
 
-    def test_every_version_of_the_scheduling_rules_keeps_its_runs(self):
+    def test_the_scheduling_rules_keep_their_runs(self):
         self.build("cc", "-nostdlib", "-static", "-fno-stack-protector", HERE / "pinned.c", "-o", "pinned")
-        for rules, pinned in PINNED.items():
-            lines = [line for seed in range(1, 6) for line in self.run_under_launcher(["./pinned"], seed=seed, rules=rules)]
-            self.assertEqual(hashlib.sha256("".join(lines).encode()).hexdigest()[:16], pinned, f"version {rules}")
+        lines = [line for seed in range(1, 6) for line in self.run_under_launcher(["./pinned"], seed=seed)]
+        self.assertEqual(hashlib.sha256("".join(lines).encode()).hexdigest()[:16], PINNED)
 
     def test_wrappers(self):
         Path("gradle-style").write_text('#!/bin/sh\nhome=$(cd "$(dirname "$0")" && pwd)\nexport TERM_SETTING=$(echo given)\nexec "$home/ordinary" "$@"\n', encoding="utf-8")
@@ -169,10 +168,11 @@ class Launcher(Case):
             self.assertEqual(len(outputs), 1, outputs)
             self.assertIn("generate_ok", outputs.pop())
 
-    def test_a_newer_version_of_the_scheduling_rules_is_refused(self):
-        done = subprocess.run([BIN / "orrery-native", "./ordinary", "threads"], input='{"now":0,"wall":0,"seed":1,"rules":99}\n',
-                              env={"ORRERY_STEP": "1"}, capture_output=True, text=True, check=False)
-        self.assertRegex(done.stdout, r'"rules":3}\n{"unsupported":".*version 99')
+    def test_a_recording_of_older_rules_opens_but_is_not_repeated(self):
+        shutil.copy(HERE.parent / "recordings/try-native-rules-1.orr", "old.orr")
+        self.orrery("check old.orr", 0, "passed")
+        for command in "debug old.orr e40 --no-debugger", "fork old.orr --at 100ms --headless":
+            self.orrery(f"{command} -- ./ordinary threads", 2, "version 1 of the scheduling rules")
 
     def test_refusals(self):
         for mode, reason in (("socket", "opens a socket"), ("process", "starts another process"),
@@ -195,16 +195,13 @@ class Launcher(Case):
         self.simulate("./ordinary temporary", 0, flags="--nodes 2 --no-record")
 
     def test_the_printed_command_names_its_versions(self):
-        """The clock's last digits vary in every version but the first."""
-        result = json.loads(self.simulate("./ordinary clock-digits", 1, flags="--scheduling-rules 1 --edition 8 --no-shrink --json"))
+        result = json.loads(self.simulate("./ordinary abort", 1, flags="--edition 8 --no-shrink --json"))
         replay = result["replay"].split(" ", 1)[1]
-        self.assertIn(" --edition 8 --scheduling-rules 1 ", replay)
-        self.orrery(replay, 1, "seen == 15")
-        self.orrery(replay.replace("--scheduling-rules 1", "--scheduling-rules latest"), 0)
-        self.simulate("./ordinary abort", 1, rf"--edition \d+ --scheduling-rules {max(PINNED)} ", flags="--no-shrink --json")
-        self.orrery(f"try {SHORT.removesuffix('--verbose')} --sim -- ./ordinary abort", 1, rf"--scheduling-rules {max(PINNED)} ")
-        for flag in "--scheduling-rules", "--edition":
-            self.simulate("./ordinary threads", 2, f"{flag} must be 'latest' or a number", flags=f"{flag} 99")
+        self.assertIn(f" --edition 8 --scheduling-rules {RULES} ", replay)
+        self.orrery(replay, 1)
+        self.orrery(f"try {SHORT.removesuffix('--verbose')} --sim -- ./ordinary abort", 1, rf"--edition \d+ --scheduling-rules {RULES} ")
+        for flag, version in ("--scheduling-rules", RULES - 1), ("--scheduling-rules", 99), ("--edition", 99):
+            self.simulate("./ordinary threads", 2, f"{flag} must be 'latest' or", flags=f"{flag} {version}")
 
     def test_a_wrapper_keeps_the_programs_name(self):
         os.symlink("ordinary", "link")
@@ -218,7 +215,7 @@ class Launcher(Case):
         os.mkdir("week=3")
         shutil.copy("ordinary", "week=3")
         options = {"prefix": (Path.cwd() / "no-ptrace", BIN / "orrery"), "cwd": "week=3", "env": {**os.environ, "TERM_SETTING": "wrong"}}
-        for flags in "--seeds 1", "--seeds 1 --scheduling-rules 1", "--for 200ms":
+        for flags in "--seeds 1", "--for 200ms":
             self.orrery(f"try {SHORT} {flags} --no-record -- env TERM_SETTING=given ./ordinary machine", 0, **options)
         self.orrery("doctor", 0, r"absent Scripts and Cargo runners.*ptrace\(\)", **options)
 

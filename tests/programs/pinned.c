@@ -1,6 +1,6 @@
 /* A node whose output shows the launcher's choices: the order of threads, the clocks, the random
- * numbers, the addresses and the machine. native.py pins its output under every version of the
- * scheduling rules, so this file must never change. It uses no C library, whose own calls would
+ * numbers, the addresses and the machine. native.py pins its output for the current
+ * scheduling rules, so this file must not change. It uses no C library, whose own calls would
  * differ between distributions. */
 #include <linux/futex.h>
 #include <linux/sched.h>

@@ -88,9 +88,9 @@ class RustStarter(unittest.TestCase):
                                             'panic!("{:?}", (std::env::var("CARGO_PKG_NAME").is_ok(), std::env::args().nth(1))) }\n')
         self.run_command(0, ["cc", HERE / "restricted.c", "-o", "no-ptrace"])
         cargo = ["cargo", "run", "-v", f"--manifest-path={folder.name}/Cargo.toml", f"--target-dir={folder.name}/target", "--", ""]
-        for flags, has_variables in ("--headless", "true"), ("--seeds 1", "true"), ("--seeds 1 --scheduling-rules 1", "false"):
+        for flags in "--headless", "--seeds 1":
             done = self.run_command(1, ["./no-ptrace", ORRERY, *f"try echo --nodes 1 --for 1s {flags} --verbose --no-record --".split(), *cargo])
-            self.assertIn(f'({has_variables}, Some(""))', done.stdout + done.stderr)
+            self.assertIn('(true, Some(""))', done.stdout + done.stderr)
 
     def test_services_and_threads_work_in_the_simulator_and_on_real_processes(self):
         command = self.project("g-counter", "counter.rs")

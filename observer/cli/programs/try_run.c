@@ -423,8 +423,7 @@ int try_run(const struct try_options *options, const struct try_client *client)
                     .roster = roster_parse(options->nodes, try_node_names(options)),
                     .code = -1};
     if (options->simulated && program_file_is_native_launcher(program[0]))
-        r.scheduling_rules =
-            options->scheduling_rules ? options->scheduling_rules : SCHEDULING_RULES;
+        r.scheduling_rules = SCHEDULING_RULES;
     check_at_the_end(r.check);
     if (client->history)
         check_stream_history(r.check, client->history, client->ctx);
@@ -432,8 +431,6 @@ int try_run(const struct try_options *options, const struct try_client *client)
     buf_append(&line, bytes_of("", 1));
     struct sim_programs *programs =
         options->simulated ? program_pipes_new((const char *const *)program) : NULL;
-    if (programs)
-        program_pipes_set_rules(programs, options->scheduling_rules);
     const struct session_options session = {.groups = groups.groups,
                                             .n_groups = TRY_GROUPS,
                                             .seed = options->seed,

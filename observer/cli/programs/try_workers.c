@@ -74,9 +74,7 @@ static ssize_t receive_packet(int socket, void *into, size_t size, int flags)
 
 static struct sim_programs *new_programs(const struct try_workers *w)
 {
-    struct sim_programs *programs = program_pipes_new((const char *const *)w->argv);
-    program_pipes_set_rules(programs, w->scheduling_rules);
-    return programs;
+    return program_pipes_new((const char *const *)w->argv);
 }
 
 static _Noreturn void run_worker(const struct try_workers *w, int socket)
@@ -122,7 +120,7 @@ bool try_workers_begin(struct try_workers *w, const struct try_options *o, char 
     if (!w->argv)
         return false;
     if (program_file_is_native_launcher(w->argv[0]))
-        w->scheduling_rules = o->scheduling_rules ? o->scheduling_rules : SCHEDULING_RULES;
+        w->scheduling_rules = SCHEDULING_RULES;
     w->programs = new_programs(w);
     w->processors = processors;
     w->jobs = jobs;

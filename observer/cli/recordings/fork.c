@@ -8,11 +8,11 @@
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
+#include "course/replay.h"
 #include "output/output.h"
 #include "runs/fork.h"
 #include "session/past.h"
 #include "sim/program/program_pipes.h"
-#include "timeline/program_steps.h"
 #include "timeline/schema/text.h"
 #include "timeline/view/view.h"
 
@@ -33,7 +33,8 @@ const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
      "Branch at this time (such as 2.5s) or just before this event (such as e1323). The event must "
      "be a command that was issued during the run."},
-    {"--act", OPT_TEXT, &given.line, "COMMAND", "Command to run at that point, such as 'kill n2'"},
+    {"--command", OPT_TEXT, &given.line, "COMMAND",
+     "Command to run at that point, such as 'kill n2'"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and report where the two runs diverge"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
@@ -174,23 +175,13 @@ static bool read_at(Orrery__Fork *fork)
     return true;
 }
 
-static void find_scheduling_rules(void *ctx, uint64_t now_us, const Orrery__ProgramStep *step)
-{
-    (void)now_us;
-    if (step->scheduling_rules)
-        *(uint32_t *)ctx = step->scheduling_rules;
-}
-
-static int run_fork(const Orrery__Fork *fork, const char *path, const char *const *command,
-                    uint32_t scheduling_rules)
+static int run_fork(const Orrery__Fork *fork, const char *path, const char *const *command)
 {
     char why[600];
     char **program = command ? node_command_prepare(command, true, why, sizeof why) : NULL;
     if (command && !program)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     given.programs = program ? program_pipes_new((const char *const *)program) : NULL;
-    if (program)
-        program_pipes_set_rules(given.programs, scheduling_rules);
     int code = given.headless ? run_headless(fork, path) : in_page(fork, path);
     if (program) {
         program_pipes_free(given.programs);
@@ -235,10 +226,9 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     struct timeline *t = timeline_open(path, why, sizeof why);
     if (t && timeline_damage(t))
         cli_fail(0, "%s", timeline_damage(t));
-    uint32_t scheduling_rules = 0;
-    if (t && end + 1 < argc)
-        program_steps_read(t, find_scheduling_rules, &scheduling_rules);
+    const bool repeatable = !t || replay_check_scheduling_rules(t, why, sizeof why);
     timeline_free(t);
-    return run_fork(&fork, path, end + 1 < argc ? (const char *const *)argv + end + 1 : NULL,
-                    scheduling_rules);
+    if (!repeatable)
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    return run_fork(&fork, path, end + 1 < argc ? (const char *const *)argv + end + 1 : NULL);
 }

@@ -38,7 +38,6 @@ struct pipes {
     char **environment;
     struct sim_program *idle;
     char python[PYTHON_VERSION_MAX];
-    uint32_t scheduling_rules; /* The version for the steps that name none, or 0 for the latest. */
 };
 
 struct sim_program {
@@ -280,8 +279,6 @@ void program_input_print(const struct program_input *in, bool first, struct buf 
     put_decimal((uint64_t)(wall_us < 0 ? -wall_us : wall_us), into);
     if (first)
         buf_printf(into, ",\"seed\":%" PRIu64, in->seed);
-    if (first && in->scheduling_rules)
-        buf_printf(into, ",\"rules\":%" PRIu32, in->scheduling_rules);
     buf_append(into, bytes_str(in->line.len ? "," : "}"));
     if (in->line.len)
         buf_append(into, bytes_of(in->line.base + 1, in->line.len - 1));
@@ -299,15 +296,11 @@ static void run_program_step(struct sim_program *p, const struct program_input *
             return;
         scheduling_rules = out->scheduling_rules;
     }
-    /* A changed program may no longer run under the launcher, and would not expect the version. */
-    struct program_input sent = *in;
-    const uint32_t wanted = in->scheduling_rules ? in->scheduling_rules : p->all->scheduling_rules;
-    sent.scheduling_rules = scheduling_rules ? wanted : 0;
-    program_input_print(&sent, p->fresh, &p->input);
+    program_input_print(in, p->fresh, &p->input);
     p->untimed = in->untimed;
     send_input_and_await_reply(p, false, out);
     p->fresh = false;
-    out->scheduling_rules = sent.scheduling_rules ? sent.scheduling_rules : scheduling_rules;
+    out->scheduling_rules = scheduling_rules;
     out->wake = program_wake_time(in, out->wake);
 }
 
@@ -360,11 +353,6 @@ struct sim_programs *program_pipes_new(const char *const *argv)
 struct sim_programs *program_pipes_for_replay(const char *const *argv)
 {
     return new_pipes(argv, true);
-}
-
-void program_pipes_set_rules(struct sim_programs *programs, uint32_t scheduling_rules)
-{
-    ((struct pipes *)(void *)programs)->scheduling_rules = scheduling_rules;
 }
 
 enum greeting program_pipes_greet(const char *const *argv, char why[STEP_WHY_MAX])

@@ -15,8 +15,6 @@ struct sim_programs *program_pipes_for_replay(const char *const *argv);
 const char *program_pipes_folder(const struct sim_program *p);
 /* Returns the version of Python that has run the program, or "" if none has. */
 const char *program_pipes_python(const struct sim_programs *programs);
-/* Makes the native launcher follow this version of its rules, or the latest if it is 0. */
-void program_pipes_set_rules(struct sim_programs *programs, uint32_t scheduling_rules);
 /* Stops the processes and frees `programs`. First free every simulation that uses them. */
 void program_pipes_free(struct sim_programs *programs);
 

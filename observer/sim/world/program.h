@@ -16,8 +16,7 @@ struct program_input {
     uint64_t seed;
     /* The incoming message as a JSON object, or empty if this step handles a timer. */
     struct bytes line;
-    uint32_t scheduling_rules; /* The version that a replay needs, or 0 for the latest. */
-    bool untimed;              /* Wait for the program without a time limit. */
+    bool untimed; /* Wait for the program without a time limit. */
 };
 
 static inline uint64_t program_clock_us(const struct program_input *in)
