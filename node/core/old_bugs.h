@@ -4,8 +4,8 @@
  *     if (replays_bug(node->edition, BUG_NAME))
  *         return;
  *
- * Include this header only from the .c files that contain a guard. Editions up to 5 compare the
- * number directly. */
+ * Include this header only from the .c files that contain a guard. Most guards for editions up to
+ * 5 compare the number directly. */
 #ifndef ORRERY_CORE_OLD_BUGS_H
 #define ORRERY_CORE_OLD_BUGS_H
 
@@ -14,6 +14,14 @@
 
 /* Each value is the edition that fixed the bug. */
 enum old_bug {
+    /* raft: A new cluster waited for an election timeout before its first election. */
+    BUG_DELAYS_FIRST_ELECTION = 1,
+    /* raft: A server stopped campaigning before its own removal had committed. */
+    BUG_REMOVED_SERVER_STOPS_CAMPAIGNING = 5,
+    /* raft: A snapshot did not replace the uncommitted configurations that it covered. */
+    BUG_KEEPS_COVERED_CONFIGURATIONS = 5,
+    /* raft: A server that had missed its own removal could depose every leader. */
+    BUG_OUTSIDER_DEPOSES_LEADER = 5,
     /* cap: Every pending request counted as a new key, and only 256 requests could be pending. */
     BUG_REFUSES_PIPELINES = 6,
     /* A store without transactions ran the commands between MULTI and EXEC, and refused EXEC. */
@@ -44,8 +52,6 @@ enum old_bug {
     BUG_STALE_REPLICA_VIEW = 6,
     /* kafka, worker: No event reported the end of the commands `fetch` and `step`. */
     BUG_LACKS_STEP_EVENTS = 6,
-    /* The simulator: The progress test exempted or accepted runs that it could have tested. */
-    BUG_LENIENT_PROGRESS_TEST = 6,
     /* cap: The command `sync` did not repeat the query of a waiting request. */
     BUG_SYNC_SKIPS_QUERIES = 7,
     /* distilbert: "___" was three blanks, and "user_name" contained one. */
@@ -66,16 +72,10 @@ enum old_bug {
     BUG_ADDED_NODE_ESCAPES_TYPED_FAULT = 9,
     /* The simulator: `disk --corrupt` chose a record at every start, and could hit the next one. */
     BUG_CORRUPTS_AT_EVERY_START = 9,
-    /* The simulator: Random trials had no typed faults, held messages or corrupt records. */
-    BUG_OMITS_TARGETED_FAULTS = 9,
     /* The simulator: After `hold --off`, a datagram ignored its link's faults, even a partition. */
     BUG_HELD_DATAGRAM_ESCAPES_FAULTS = 9,
     /* lamport: A full hold-back queue dropped even a post that could be delivered at once. */
     BUG_DROPS_DELIVERABLE_POST = 10,
-    /* lamport: Random trials broadcast only if the user chose an order or injected a bug. */
-    BUG_OMITS_BROADCAST_TRIALS = 10,
-    /* pbft: Random trials derived the number of faulty nodes from all nodes, not the replicas. */
-    BUG_DRAWS_TOO_MANY_FAULTY = 10,
     /* workload: The adapter for MIT's Raft lab delayed no goroutine at a channel operation. */
     BUG_OMITS_CHANNEL_DELAYS = 10,
 };

@@ -72,7 +72,6 @@ static void run_next_seed(struct campaign_cost *c)
     char why[256];
     double began = cpu_s();
     CHECK(trial_draw(&t, 1000 + c->seeds++, &wish, why, sizeof why));
-    t.world.edition = EDITION; /* The seeds keep their faults, so that releases are comparable. */
     CHECK(trial_run(&t, NULL, &o, why, sizeof why) == 0);
     trial_free(&t);
     c->events += o.events;

@@ -7,13 +7,15 @@
 
 #include <cmocka.h>
 
+#include "core/registry.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { OUTPUT_MAX = 1 << 18 };
+enum { OUTPUT_MAX = 1 << 18, LINK_MAX_LENGTH = 1 << 14 };
 
 static char folder[64];
 static char output[OUTPUT_MAX];
@@ -52,13 +54,26 @@ static void word_after(const char *mark, char *into, size_t size)
 static void seeds_pass(void **state)
 {
     (void)state;
-    assert_int_equal(run("sim heartbeat --seeds 20 --from 7 --jobs 2 --edition latest"), 0);
+    assert_int_equal(run("sim heartbeat --seeds 20 --from 7 --jobs 2"), 0);
     assert_string_equal(output, "20 seeds, 0 failed\n");
-    assert_int_equal(run("sim heartbeat --seeds 2"), 0);
-    assert_non_null(strstr(output, "older edition 2"));
-    assert_true(ends_with("\n2 seeds, 0 failed\n"));
+    assert_int_equal(run("sim heartbeat --seeds 1"), 0);
+    assert_string_equal(output, "1 seed, 0 failed\n");
     assert_int_equal(run("sim kv --seeds 5 --json"), 0);
     assert_non_null(strstr(output, "\"seeds\":5,\"failed\":0"));
+}
+
+static void every_protocol_runs_the_latest_edition_by_default(void **state)
+{
+    char line[100], edition[32];
+    (void)state;
+    (void)snprintf(edition, sizeof edition, "\"edition\":%d,", EDITION);
+    for (uint32_t p = 0; registry_at(p); p++) {
+        (void)snprintf(line, sizeof line, "sim %s --seed 2 --json", registry_at(p)->name);
+        assert_int_equal(run(line), 0);
+        assert_non_null(strstr(output, edition));
+    }
+    assert_int_equal(run("sim quorum --seed 1 --set timeout_ms=1 --set store_ms=5000"), 1);
+    assert_non_null(strstr(output, "cluster progress"));
 }
 
 static void one_seed_has_a_hash(void **state)
@@ -100,7 +115,7 @@ static void a_failure_can_be_replayed(void **state)
     char recording[256];
     char line[600];
     (void)state;
-    assert_int_equal(run("sim kv --seeds 6 --jobs 1 --flaw ack-before-sync --shrink"), 1);
+    assert_int_equal(run("sim kv --seeds 6 --jobs 1 --bug ack-before-sync --shrink"), 1);
     assert_true(ends_with(" failed\n"));
     assert_non_null(strstr(output, "faults that remain after shrinking:"));
     word_after("replay: orrery ", replay, sizeof replay);
@@ -118,33 +133,37 @@ static void a_failure_can_be_replayed(void **state)
 static void protocols_survive_aimed_faults(void **state)
 {
     static const char *const lines[] = {
-        "sim heartbeat --edition latest --aimed --seeds 3",
-        "sim gossip --edition latest --aimed --seeds 3",
-        "sim raft --edition latest --aimed --seeds 3",
-        "sim twopc --edition latest --aimed --seeds 3",
-        "sim quorum --edition latest --aimed --seeds 3",
-        "sim kafka --edition latest --aimed --seeds 3",
-        /* A power failure loses the commit record of a read-only transaction. */
-        "sim twopc --aimed --seed 700022",
-        /* The same happens, and a second recovery then finds the abort record. */
-        "sim twopc --aimed --seed 700677",
-        /* A sole participant crashes after it has committed a read-only transaction. */
-        "sim twopc --aimed --seed 701125",
-        /* The history is checked before any write, so every read sees an initial balance. */
-        "sim twopc --aimed --seed 802140",
-        /* A link that was cut and restored still reorders messages, like all other links. */
-        "sim heartbeat --aimed --seed 801673",
-        /* Anti-entropy exchanges come more often than probes, and must not replace them all. */
-        "sim gossip --aimed --seed 800912",
-        /* A killed consumer's commit takes effect after the consumer has restarted. */
-        "sim kafka --aimed --seed 800477",
-        /* A leader aborts a hanging transaction while the next one is being aborted too. */
-        "sim kafka --aimed --seed 804207",
+        "sim heartbeat --aimed --seeds 3", "sim gossip --aimed --seeds 3",
+        "sim raft --aimed --seeds 3",      "sim twopc --aimed --seeds 3",
+        "sim quorum --aimed --seeds 3",    "sim kafka --aimed --seeds 3",
     };
     (void)state;
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         if (run(lines[i]) != 0)
             fail_msg("%s:\n%s", lines[i], output);
+}
+
+/* Each of these correct runs once failed a check, and few seeds come near them. */
+static void rare_situations_pass_their_checks(void **state)
+{
+    char line[256], link[LINK_MAX_LENGTH];
+    FILE *links = fopen(ORRERY_SOURCE "/tests/sim/rare-situations.txt", "r");
+    (void)state;
+    assert_non_null(links);
+    while (fgets(link, sizeof link, links)) {
+        if (link[0] == '#') {
+            print_message("%s", link);
+            continue;
+        }
+        link[strcspn(link, "\n")] = 0;
+        assert_int_equal(setenv("LINK", link, 1), 0);
+        (void)snprintf(line, sizeof line, "open $LINK --headless --record %s/rare.orr", folder);
+        assert_int_equal(run(line), 0);
+        (void)snprintf(line, sizeof line, "check %s/rare.orr", folder);
+        if (run(line) != 0)
+            fail_msg("%s", output);
+    }
+    (void)fclose(links);
 }
 
 static void an_aimed_failure_shrinks_and_repeats(void **state)
@@ -165,11 +184,11 @@ static void an_aimed_failure_shrinks_and_repeats(void **state)
 }
 
 /* Without --edition, the same command would be a different run in a later version. */
-static void the_replay_of_a_new_protocol_names_its_edition(void **state)
+static void a_replay_command_names_its_edition(void **state)
 {
     char replay[256];
     (void)state;
-    assert_int_equal(run("sim snapshots --seeds 10 --jobs 1 --first --bug ignore-channels"), 1);
+    assert_int_equal(run("sim kv --seeds 10 --jobs 1 --first --bug ack-before-sync"), 1);
     word_after("replay: orrery ", replay, sizeof replay);
     assert_non_null(strstr(replay, "--edition"));
     assert_int_equal(run(replay), 1);
@@ -232,7 +251,7 @@ static void nonsense_is_refused(void **state)
     assert_int_equal(run("sim heartbeat --seeds 0"), 2);
     assert_int_equal(run("sim heartbeat --seeds 3 --seed 3"), 2);
     assert_int_equal(run("sim heartbeat --seed 3 --set no_such=1"), 2);
-    assert_int_equal(run("sim heartbeat --seeds 3 --flaw no-such"), 2);
+    assert_int_equal(run("sim heartbeat --seeds 3 --bug no-such"), 2);
     assert_int_equal(run("check /nowhere/at-all.orr"), 2);
     assert_int_equal(run("check"), 2);
     assert_int_equal(run("sim kv --seed 1 --edition 0"), 2);
@@ -270,7 +289,7 @@ static void histories_of_runs_are_judged(void **state)
     static const struct {
         const char *flaw;
         int code;
-    } runs[] = {{"", 0}, {"--flaw ack-before-sync", 1}};
+    } runs[] = {{"", 0}, {"--bug ack-before-sync", 1}};
     char line[600];
     (void)state;
     for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++) {
@@ -406,15 +425,17 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(seeds_pass),
+        cmocka_unit_test(every_protocol_runs_the_latest_edition_by_default),
         cmocka_unit_test(one_seed_has_a_hash),
         cmocka_unit_test(exploring_gives_one_result_for_any_number_of_jobs),
         cmocka_unit_test(exploring_refuses_bad_input),
         cmocka_unit_test(extensions_of_the_processor_change_nothing),
         cmocka_unit_test(a_failure_can_be_replayed),
         cmocka_unit_test(protocols_survive_aimed_faults),
+        cmocka_unit_test(rare_situations_pass_their_checks),
         cmocka_unit_test(an_aimed_failure_shrinks_and_repeats),
         cmocka_unit_test(a_good_run_is_proven),
-        cmocka_unit_test(the_replay_of_a_new_protocol_names_its_edition),
+        cmocka_unit_test(a_replay_command_names_its_edition),
         cmocka_unit_test(recordings_of_old_live_on),
         cmocka_unit_test(histories_of_runs_are_judged),
         cmocka_unit_test(histories_of_others_are_judged),

@@ -2,6 +2,7 @@
  * commands. */
 #include "sim/session_run.h"
 
+#include "core/registry.h"
 #include "session/shared.h"
 #include "sim/campaign/trial.h"
 #include "sim/state_folder.h"
@@ -181,9 +182,8 @@ static void a_link_to_a_command_stops_before_it(void **state)
 static void a_campaign_seed_can_be_shared(void **state)
 {
     (void)state;
-    static const char *const protocols[] = {"heartbeat", "kv", "limiter", "raft"};
-    for (uint32_t i = 0; i < 4; i++) {
-        const struct trial_wish wish = {.protocol = protocols[i], .seconds = 5, .edition = EDITION};
+    for (uint32_t i = 0; registry_at(i); i++) {
+        const struct trial_wish wish = {.protocol = registry_at(i)->name, .seconds = 5};
         struct trial t;
         struct outcome outcome;
         struct run opened;

@@ -18,8 +18,8 @@ static void expect_trial_passes(struct trial_wish wish, uint64_t seed)
     struct outcome o;
     char why[300];
     wish.seconds = 2;
-    print_message("orrery sim %s --nodes %u --seed %" PRIu64 " --seconds 2 --edition latest%s\n",
-                  wish.protocol, wish.nodes, seed, wish.aimed ? " --aimed" : "");
+    print_message("orrery sim %s --nodes %u --seed %" PRIu64 " --seconds 2%s\n", wish.protocol,
+                  wish.nodes, seed, wish.aimed ? " --aimed" : "");
     wish.edition = EDITION;
     if (!trial_draw(&t, seed, &wish, why, sizeof why) ||
         trial_run(&t, NULL, &o, why, sizeof why) != 0)

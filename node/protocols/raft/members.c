@@ -2,6 +2,7 @@
  * regardless of whether the entry is committed". New voters first learn the log without a vote,
  * then old and new members decide together, then the new ones alone. */
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "raft_impl.h"
 
 #include <string.h>
@@ -251,7 +252,8 @@ void members_reset(struct raft *r, lsn index, const struct members *m, struct ou
     uint32_t kept = 1;
     struct membership first = {index, *m};
     /* The snapshot also replaces the uncommitted configurations in the entries that it covers. */
-    lsn replaced = r->edition >= 5 ? r->entries.base : index;
+    lsn replaced =
+        replays_bug(r->edition, BUG_KEEPS_COVERED_CONFIGURATIONS) ? index : r->entries.base;
     for (uint32_t i = 0; i < r->n_memberships; i++)
         if (r->memberships[i].index > replaced && kept < MEMBERSHIPS_MAX)
             r->memberships[kept++] = r->memberships[i];

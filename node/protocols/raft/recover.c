@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "core/old_bugs.h"
 #include "raft_impl.h"
 
 #include <string.h>
@@ -69,7 +70,7 @@ void raft_recover(struct raft *r, const struct input *in, struct out *out)
 static bool stands_at_once(const struct raft *r)
 {
     bool is_new = r->term == 0 && entries_last(&r->entries) == LSN_NONE;
-    return is_new && r->edition > 0 && r->settings->pre_vote &&
+    return is_new && !replays_bug(r->edition, BUG_DELAYS_FIRST_ELECTION) && r->settings->pre_vote &&
            members_now(r)->voters[0] == r->self;
 }
 

@@ -1,3 +1,4 @@
+#include "core/old_bugs.h"
 #include "raft_impl.h"
 
 /* "if a server receives a RequestVote RPC within the minimum election timeout of hearing from a
@@ -54,7 +55,8 @@ void trace_ballot(node_id candidate, uint64_t term, bool pre, Raft__Refusal refu
 /* A server that has missed its own removal keeps campaigning, and would depose every leader. */
 static bool is_outsider(const struct raft *r, node_id candidate)
 {
-    return r->edition >= 5 && !members_vote(members_now(r), candidate);
+    return !replays_bug(r->edition, BUG_OUTSIDER_DEPOSES_LEADER) &&
+           !members_vote(members_now(r), candidate);
 }
 
 static void answer(struct raft *r, node_id from, const Raft__RequestVote *m, Raft__Refusal refusal,

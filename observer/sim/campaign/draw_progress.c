@@ -1,7 +1,6 @@
 /* Adds membership changes and a progress phase to a trial whose faults have been drawn. */
 #include "sim/campaign/probe.h"
 
-#include "core/old_bugs.h"
 #include "registry/preset.h"
 
 #include <stdio.h>
@@ -50,11 +49,6 @@ static void insert_progress_phase(struct trial *t)
         }
     t->probe = t->calm + gap;
     t->end += gap;
-}
-
-bool trial_is_lenient(const struct trial *t)
-{
-    return replays_bug(t->world.edition, BUG_LENIENT_PROGRESS_TEST);
 }
 
 nsec trial_time_before_calm(const struct trial *t, struct random *r, nsec after)

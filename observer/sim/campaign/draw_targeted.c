@@ -2,7 +2,6 @@
  * tests/sim/test_fault_coverage.c fails if a command accepts a fault that no trial contains. */
 #include "sim/campaign/trial.h"
 
-#include "core/old_bugs.h"
 #include "core/registry.h"
 
 #include <stdio.h>
@@ -157,7 +156,7 @@ static void add_episodes(struct episode *e, void (*add)(const struct episode *e)
 void targeted_faults_draw(struct trial *t)
 {
     /* The search for an injected bug keeps the faults that its subject has chosen for it. */
-    if (t->n_flaws || replays_bug(t->world.edition, BUG_OMITS_TARGETED_FAULTS))
+    if (t->n_flaws)
         return;
     const struct core_ops *ops = registry_find(t->protocol);
     struct random r = random_split(t->seed, RANDOM_STREAM);

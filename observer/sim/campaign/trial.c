@@ -1,7 +1,6 @@
 #include "sim/campaign/trial.h"
 
 #include "base/check.h"
-#include "base/comma_list.h"
 #include "base/hash.h"
 #include "base/message.h"
 #include "base/must.h"
@@ -48,22 +47,9 @@ static void draw_aimed_faults(struct trial *t, struct random *r)
     nemesis_plan(t, &options, t->nodes, t->calm, t->seed);
 }
 
-bool trial_keeps_published_hashes(const struct trial_wish *wish)
-{
-    /* These protocols were released before the progress test. No protocol is ever added here. */
-    static const char early_protocols[] =
-        "breaker,caller,cap,consumer,eventual,gossip,hashing,heartbeat,kafka,kv,lamport,limiter,"
-        "producer,quorum,raft,teller,twopc,worker,attention,backpropagation,distilbert,"
-        "tokenization";
-    return !wish->edition && comma_list_matches(early_protocols, wish->protocol);
-}
-
 uint32_t trial_edition(const struct trial_wish *wish)
 {
-    if (!trial_keeps_published_hashes(wish))
-        return wish->edition ? wish->edition : EDITION;
-    /* These are the last editions that give the published hashes. */
-    return wish->aimed ? 4 : strcmp(wish->protocol, "twopc") == 0 ? 1 : 2;
+    return wish->edition ? wish->edition : EDITION;
 }
 
 uint32_t trial_first_edition(const char *protocol)
@@ -134,7 +120,7 @@ bool trial_draw(struct trial *t, uint64_t seed, const struct trial_wish *wish, c
     else
         faults_draw(t, random_u64(&r));
     targeted_faults_draw(t);
-    if (!trial_keeps_published_hashes(wish) && t->rules)
+    if (t->rules)
         progress_draw(t, wish);
     /* The user's own size, duration or settings can justify any number of events. */
     if (!wish->nodes && !wish->seconds && !wish->n_settings)
@@ -485,7 +471,7 @@ static void run_phases(struct run *run)
         run->stuck = !probe_run(&run->probe);
         run->probe_took = world_now(run->world) - t->probe;
         calm(run, false);
-        if (run->probe.exempt && !trial_is_lenient(t)) {
+        if (run->probe.exempt) {
             run->stuck = !probe_run_after_repair(&run->probe);
             run->probe_took = world_now(run->world) - t->probe;
         }
@@ -577,11 +563,8 @@ static struct timeline *record(const struct trial *t, const struct setup *s, con
 {
     struct timeline_options options = {.recording = path};
     char line[128];
-    (void)snprintf(line, sizeof line, "orrery sim %s --seed %" PRIu64 "%s", t->protocol, t->seed,
-                   t->aimed ? " --aimed" : "");
-    if (t->probe)
-        (void)snprintf(line + strlen(line), sizeof line - strlen(line), " --edition %u",
-                       t->world.edition);
+    (void)snprintf(line, sizeof line, "orrery sim %s --seed %" PRIu64 "%s --edition %u",
+                   t->protocol, t->seed, t->aimed ? " --aimed" : "", t->world.edition);
     orrery__run_info__init(&options.info);
     options.info.name = (char *)(uintptr_t) "sim";
     options.info.protocol = (char *)(uintptr_t)t->protocol;

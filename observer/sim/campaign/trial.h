@@ -5,7 +5,7 @@
  * when a client is left without its answers. All that happens is decided before it begins, as
  * command lines with times, so a fault can be taken out and all else stays as it was.
  *
- * A trial that names its edition also changes the membership and has a progress phase (probe.h). */
+ * If its protocol has a progress test (probe.h), a trial may also change the membership. */
 #ifndef ORRERY_SIM_TRIAL_H
 #define ORRERY_SIM_TRIAL_H
 
@@ -77,11 +77,9 @@ struct trial_wish {
     const char *const *flaws;
     size_t n_flaws;
     bool aimed;       /* Add aimed faults, late messages and overlapping crashes. */
-    uint32_t edition; /* 0 selects the runs with published hashes, if there are any. */
+    uint32_t edition; /* 0 selects the latest. */
 };
 
-/* Returns whether the wish names no edition, and its protocol has hashes from an older one. */
-bool trial_keeps_published_hashes(const struct trial_wish *wish);
 uint32_t trial_edition(const struct trial_wish *wish);
 uint32_t trial_first_edition(const char *protocol);
 
@@ -157,7 +155,6 @@ void targeted_faults_draw(struct trial *t);
 
 /* draw_progress.c */
 void progress_draw(struct trial *t, const struct trial_wish *wish);
-bool trial_is_lenient(const struct trial *t); /* Its edition has BUG_LENIENT_PROGRESS_TEST. */
 nsec trial_time_before_calm(const struct trial *t, struct random *r, nsec after);
 
 #endif

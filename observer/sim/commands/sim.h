@@ -13,7 +13,7 @@
  *
  *   sim PROTOCOL --seeds N [--from S]    ends with "N seeds, F failed"
  *   sim PROTOCOL --seed S                one seed; prints "hash HEX", of all events in order
- *   --record FILE  --flaw FLAW  --set KEY=VALUE  --nodes N  --jobs N  --shrink  --verbose  --json
+ *   --record FILE  --bug FLAW  --set KEY=VALUE  --nodes N  --jobs N  --shrink  --verbose  --json
  *
  * If `typed_name` is not NULL, printed commands use it instead of the protocol's name. */
 int sim_command(int argc, char **argv, const char *typed_name);

@@ -56,16 +56,14 @@ static const char usage[] =
     "The exit code is 0 if every seed passed and 1 if any seed failed.\n"
     "\n"
     "Flags:\n"
-    "  --seeds N          Run N simulations, each with a different seed; the last line reads \"N "
-    "seeds, F failed\"\n"
+    "  --seeds N          Run N simulations, each with a different seed\n"
     "  --from S           First seed for --seeds (default: 1)\n"
     "  --seed S           Run one simulation with this seed and print a hash of the run's events\n"
-    "  --edition N|latest Run this edition of the protocols, and also test progress and membership "
-    "changes\n"
+    "  --edition N|latest Run this edition of the protocols (default: latest)\n"
     "  --nodes N          Number of nodes (default: chosen by the seed)\n"
     "  --seconds N        Simulated seconds per run (default: chosen by the seed)\n"
     "  --set KEY=VALUE    Pin a setting that the seed would otherwise choose (repeatable)\n"
-    "  --bug BUG          Inject a known bug (repeatable) (alias: --flaw)\n"
+    "  --bug BUG          Inject a known bug (repeatable)\n"
     "  --record FILE      Record the run selected by --seed, or the first run that fails\n"
     "  --aimed            Also aim faults at new leaders and unsynced writes\n"
     "  --shrink           Reduce a failing run to a minimal set of faults\n"
@@ -76,9 +74,9 @@ static const char usage[] =
     "  --json             Print the result as JSON\n"
     "\n"
     "Examples:\n"
-    "  orrery sim heartbeat --seeds 500 --edition latest\n"
-    "  orrery sim kv --seeds 200 --edition latest --bug ack-before-sync --shrink\n"
-    "  orrery sim heartbeat --seed 42 --edition latest --record run.orr --verbose\n";
+    "  orrery sim heartbeat --seeds 500\n"
+    "  orrery sim kv --seeds 200 --bug ack-before-sync --shrink\n"
+    "  orrery sim heartbeat --seed 42 --record run.orr --verbose\n";
 
 /* Appends a space and the word, which is quoted for a shell. */
 static void append_word(struct buf *line, const char *before, const char *word)
@@ -93,8 +91,7 @@ static void print_replay(const struct session *s, uint64_t seed)
     struct buf line = {0};
     buf_printf(&line, "%s sim %s --seed %" PRIu64, wrap_invocation(),
                s->typed_name ? s->typed_name : w->protocol, seed);
-    if (!trial_keeps_published_hashes(w))
-        buf_printf(&line, " --edition %u", trial_edition(w));
+    buf_printf(&line, " --edition %u", trial_edition(w));
     if (w->nodes)
         buf_printf(&line, " --nodes %u", w->nodes);
     if (w->aimed)
@@ -272,18 +269,6 @@ static void print_exemptions(const struct session *s)
                       s->exempt, s->exempt == 1 ? "run" : "runs");
 }
 
-static void print_edition(uint32_t edition)
-{
-    struct buf text = {0};
-    buf_printf(
-        &text,
-        "Running the older edition %u of the protocols, so that each seed repeats its old run.\n"
-        "Add --edition latest to test the current protocols.\n",
-        edition);
-    wrap_write(stderr, buf_bytes(&text));
-    buf_free(&text);
-}
-
 static int run_many(struct session *s)
 {
     double began = now_s();
@@ -296,9 +281,9 @@ static int run_many(struct session *s)
     print_exemptions(s);
     if (s->json)
         print_json(s, now_s() - began);
-    else /* Scripts match "N seeds, F failed", so only a terminal gets the singular. */
-        (void)printf("%" PRIu64 " seed%s, %zu failed\n", s->done,
-                     s->done == 1 && isatty(STDOUT_FILENO) ? "" : "s", s->n_failures);
+    else
+        (void)printf("%" PRIu64 " seed%s, %zu failed\n", s->done, s->done == 1 ? "" : "s",
+                     s->n_failures);
     return s->n_failures ? 1 : 0;
 }
 
@@ -390,15 +375,23 @@ static bool more(const char *name, const char *list[LIST_MAX], size_t *n, const 
 }
 
 static const struct option options[] = {
-    {"seeds", required_argument, NULL, 'n'}, {"from", required_argument, NULL, 'f'},
-    {"seed", required_argument, NULL, 's'},  {"edition", required_argument, NULL, 'e'},
-    {"nodes", required_argument, NULL, 'N'}, {"seconds", required_argument, NULL, 'T'},
-    {"set", required_argument, NULL, 'S'},   {"flaw", required_argument, NULL, 'F'},
-    {"bug", required_argument, NULL, 'F'},   {"record", required_argument, NULL, 'r'},
-    {"shrink", no_argument, NULL, 'k'},      {"jobs", required_argument, NULL, 'j'},
-    {"first", no_argument, NULL, '1'},       {"verbose", no_argument, NULL, 'v'},
-    {"json", no_argument, NULL, 'J'},        {"aimed", no_argument, NULL, 'a'},
-    {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0},
+    {"seeds", required_argument, NULL, 'n'},
+    {"from", required_argument, NULL, 'f'},
+    {"seed", required_argument, NULL, 's'},
+    {"edition", required_argument, NULL, 'e'},
+    {"nodes", required_argument, NULL, 'N'},
+    {"seconds", required_argument, NULL, 'T'},
+    {"set", required_argument, NULL, 'S'},
+    {"bug", required_argument, NULL, 'F'},
+    {"record", required_argument, NULL, 'r'},
+    {"shrink", no_argument, NULL, 'k'},
+    {"jobs", required_argument, NULL, 'j'},
+    {"first", no_argument, NULL, '1'},
+    {"verbose", no_argument, NULL, 'v'},
+    {"json", no_argument, NULL, 'J'},
+    {"aimed", no_argument, NULL, 'a'},
+    {"help", no_argument, NULL, 'h'},
+    {NULL, 0, NULL, 0},
 };
 
 static bool take_option(struct session *s, int option)
@@ -490,8 +483,6 @@ int sim_command(int argc, char **argv, const char *typed_name)
     s.campaign.ctx = &s;
     s.campaign.wish.settings = s.settings;
     s.campaign.wish.flaws = s.flaws;
-    if (trial_keeps_published_hashes(&s.campaign.wish) && !s.json)
-        print_edition(trial_edition(&s.campaign.wish));
     int result = s.one ? run_one(&s) : run_many(&s);
     for (size_t i = 0; i < s.n_failures; i++)
         buf_free(&s.failures[i].shrunk);

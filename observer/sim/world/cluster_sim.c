@@ -20,12 +20,23 @@ static struct world *world_of(const struct cluster *c)
     return ((const struct cluster_sim *)(const void *)c)->world;
 }
 
+/* A trial gives its planned commands even if their nodes are down or have been removed by then. */
+static bool trial_ignores_error(const struct cluster *c, const Orrery__Command *m, int error)
+{
+    const uint32_t last = world_nodes(world_of(c));
+    if (m->verb_case == ORRERY__COMMAND__VERB_LINK)
+        return error == ERROR_NOT_FOUND; /* The world refuses a node that never existed. */
+    if (m->verb_case == ORRERY__COMMAND__VERB_HOLD)
+        return m->hold->from <= last && m->hold->to <= last;
+    return error == ERROR_REFUSED;
+}
+
 static int command(struct cluster *c, const Orrery__Command *m, uint64_t because, char *why,
                    size_t why_size)
 {
     bool of_seed = ((const struct cluster_sim *)(const void *)c)->of_seed;
     int error = cluster_check(c, m, why, why_size);
-    if (of_seed && error == ERROR_REFUSED && m->verb_case != ORRERY__COMMAND__VERB_LINK)
+    if (of_seed && trial_ignores_error(c, m, error))
         error = 0;
     if (!error && sim_has_modules(world_of(c)->groups.all, world_of(c)->groups.n))
         error = sim_module_refuses(m, why, why_size);

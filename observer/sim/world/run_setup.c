@@ -73,6 +73,10 @@ static Orrery__SimulatedWorld *world_to_proto(const struct world_options *o)
     m->mortal = o->mortal;
     m->think = o->think_ns;
     m->finish = o->finish;
+    m->mix = must_alloc(LOAD_KINDS, sizeof *m->mix);
+    memcpy(m->mix, o->mix, sizeof o->mix);
+    for (m->n_mix = LOAD_KINDS; m->n_mix > 0 && !m->mix[m->n_mix - 1];)
+        m->n_mix--;
     return m;
 }
 
@@ -145,5 +149,7 @@ bool run_setup_read_world(const Orrery__SimulatedWorld *m, struct world_options 
     into->mortal = m->mortal;
     into->think_ns = m->think;
     into->finish = m->finish;
+    for (size_t i = 0; i < m->n_mix && i < LOAD_KINDS; i++)
+        into->mix[i] = m->mix[i];
     return true;
 }

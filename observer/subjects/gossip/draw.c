@@ -72,7 +72,7 @@ static uint32_t find_last_seed(const struct probe *p)
 static bool suspicions_stop(struct probe *p)
 {
     const struct trial *t = p->trial;
-    if (trial_is_lenient(t) || t->delay_ms)
+    if (t->delay_ms)
         return true;
     nsec since = world_now(p->world);
     probe_wait(p, (uint32_t)(2 * trial_number(t, "ping_ms", 1000) *

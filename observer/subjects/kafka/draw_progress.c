@@ -259,7 +259,7 @@ static void let_replicas_catch_up(struct trial *t, struct random *r)
     bool loses_broker = false;
     for (const struct planned *f = t->faults; t->n_faults && f < t->faults + t->n_faults; f++)
         loses_broker |= f->victim || is_removal(f);
-    if (trial_is_lenient(t) || !loses_broker || random_chance(r, 0.25))
+    if (!loses_broker || random_chance(r, 0.25))
         return;
     for (struct planned *f = t->faults; f < t->faults + t->n_faults; f++)
         if (is_removal(f)) {

@@ -1,7 +1,6 @@
 #include "sim/campaign/probe.h"
 #include "subjects/lamport/lamport.h"
 
-#include "core/old_bugs.h"
 #include "lamport.pb-c.h"
 
 #include <stdio.h>
@@ -46,8 +45,7 @@ static void plan_reordering(struct trial *t, struct random *r)
 static void choose_delivery(struct trial *t, struct random *r)
 {
     static const char *const orders[] = {"arrival", "fifo", "causal", "total"};
-    if (!replays_bug(t->world.edition, BUG_OMITS_BROADCAST_TRIALS) && !t->n_flaws &&
-        random_chance(r, 0.5))
+    if (!t->n_flaws && random_chance(r, 0.5))
         trial_set(t, "delivery=%s", orders[random_below(r, 4)]);
     if (trial_flawed(t, "deliver-past-gap"))
         trial_set(t, "delivery=fifo");

@@ -85,8 +85,7 @@ static bool payments_commit(struct probe *p)
         probe_command(p, "set n%u every_ms=0", node);
     FOR_SERVERS (node, p)
         probe_command(p, "set n%u overdraft=true", node);
-    if (!probe_is_healthy(p, 1) && trial_has(p->trial, "keeper=raft") &&
-        !trial_is_lenient(p->trial) && !doubts_end(p))
+    if (!probe_is_healthy(p, 1) && trial_has(p->trial, "keeper=raft") && !doubts_end(p))
         return false;
     for (size_t i = 0; i < sizeof payments / sizeof payments[0]; i++) {
         if (!probe_is_healthy(p, 1) || !is_available(p, payments[i][0]) ||
