@@ -8,7 +8,7 @@ foreach(file ${files})
     get_filename_component(name ${file} NAME_WE)
     orrery_proto(${name})
 endforeach()
-# Embed the schemas again with their comments, which `orrery labs words` prints.
+# Embed the schemas again with their comments, which `orrery labs reference` prints.
 add_custom_command(
     OUTPUT ${PROJECT_BINARY_DIR}/proto/schema_comments.c ${PROJECT_BINARY_DIR}/proto/schema_comments.h
     COMMAND ${PROTOC} -I${CMAKE_CURRENT_SOURCE_DIR} --include_source_info

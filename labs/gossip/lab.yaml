@@ -235,10 +235,6 @@ flaws:
       - {event: gossip.Belief about=12 rank=DEAD, count: 15}
       - {event: receive Ping, count: 500}
 
-figure:
-  name: gossip
-  caption: Rounds until convergence for clusters of different sizes.
-
 controls:
   - {kind: do, title: Publish an update, setting: tell}
   - {kind: kill, title: Kill}

@@ -265,10 +265,6 @@ flaws:
       - {event: kafka.Led leader=2, then: "do n6 send - d"}
       - {event: producer.Confirmed node=n6}
 
-figure:
-  name: producer-acks
-  caption: The producer's latency and the number of records lost per leader crash, for acks=0, 1 and all.
-
 controls:
   - {kind: kill, title: Kill}
   - {kind: power, title: Cut power}

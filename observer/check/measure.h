@@ -1,7 +1,7 @@
 /* What a run measured: numbers that no single event tells. A measure is a name with arguments,
- * `detection of=n3 by=first`; `orrery labs words` lists them. Its value comes with the events that
- * show it. Each is taken over a span of the timeline; those of writes over the whole life. Events
- * may come from a hostile recording. */
+ * `detection of=n3 by=first`; `orrery labs reference` lists them. Its value comes with the events
+ * that show it. Each is taken over a span of the timeline; those of writes over the whole life.
+ * Events may come from a hostile recording. */
 #ifndef ORRERY_CHECK_MEASURE_H
 #define ORRERY_CHECK_MEASURE_H
 

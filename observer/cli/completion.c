@@ -39,7 +39,7 @@ static const char *names_of(const char *command)
 static void print_open_flags(void)
 {
     for (const struct opt *o = open_opts; o->flag; o++)
-        printf(" %s", flag_standard(o->flag));
+        printf(" %s", o->flag);
     printf(" --help");
 }
 
@@ -51,7 +51,7 @@ static void bash_case(const char *name, const struct opt *opts, size_t verb)
     if (*names)
         printf("$(\"$1\" %s) ", names);
     for (const struct opt *o = opts; o && o->flag; o++)
-        printf("%s ", flag_standard(o->flag));
+        printf("%s ", o->flag);
     for (size_t k = 0; !opts && (flag = command_flag(verb, k, &help)); k++)
         printf("%s ", flag_standard(flag));
     printf(opts ? "--help\" ;;\n" : "--run --json --help\" ;;\n");
@@ -105,7 +105,7 @@ static void zsh(void)
         if (*names)
             printf("$($words[1] %s) ", names);
         for (const struct opt *o = commands[i].opts; o && o->flag; o++)
-            printf("%s ", flag_standard(o->flag));
+            printf("%s ", o->flag);
         printf("--help) ;;\n");
     }
     for (size_t i = 0; i < command_verbs(); i++) {

@@ -12,14 +12,7 @@
 
 const char *flag_standard(const char *flag)
 {
-    static const struct setting_alias flags[] = {
-        {"--bug", "--flaw"},    {"--incarnation", "--boot"},       {"--command", "--act"},
-        {"--repair", "--well"}, {"--problem-set", "--assignment"},
-    };
-    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
-        if (strcmp(flags[i].original, flag) == 0)
-            return flags[i].standard;
-    return flag;
+    return strcmp(flag, "--well") == 0 ? "--repair" : flag;
 }
 
 bool flag_matches(const char *flag, const char *typed, size_t length)

@@ -1,6 +1,6 @@
-/* Lets users type a standard term as an alias for a flag or setting, such as --bug for --flaw. An
- * alias is replaced by the original name as soon as it is read, so events, recordings and share
- * links contain only original names. */
+/* Events, recordings and share links store some settings and one flag under their original names,
+ * such as --well for --repair. Users type the standard term, which is translated when it is read.
+ */
 #ifndef ORRERY_CLUSTER_ALIASES_H
 #define ORRERY_CLUSTER_ALIASES_H
 
@@ -8,8 +8,7 @@
 
 #include <protobuf-c/protobuf-c.h>
 
-/* Returns the name that help shows for a flag, such as "--bug" for "--flaw". Most flags have only
- * one name. */
+/* Returns the name that help shows for a flag of a fault command, such as `disk`. */
 const char *flag_standard(const char *flag);
 /* Returns whether the first `length` bytes of `typed` are the flag's original or standard name. */
 bool flag_matches(const char *flag, const char *typed, size_t length);

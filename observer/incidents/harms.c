@@ -67,11 +67,6 @@ struct incident *report_missed_write_of_key(struct tracker *t, uint32_t key, uin
     return causes_newest(t, causes);
 }
 
-struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns)
-{
-    return report_missed_write_of_key(t, 0, writer, written_ns);
-}
-
 void blame_loss(struct tracker *t, struct incident *x, struct causes causes)
 {
     if (t->hides_bug || !causes.n)

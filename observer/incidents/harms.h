@@ -21,8 +21,7 @@ void open_stale_read(struct tracker *t, uint32_t key, struct causes causes);
 void close_stale_read(struct tracker *t, uint32_t key);
 
 /* Opens the outcome of a stale read that `writer` could not prevent by sending its write, and
- * returns the incident of the newest cause. The first form uses the key 0. */
-struct incident *report_missed_write(struct tracker *t, uint32_t writer, uint64_t written_ns);
+ * returns the incident of the newest cause. */
 struct incident *report_missed_write_of_key(struct tracker *t, uint32_t key, uint32_t writer,
                                             uint64_t written_ns);
 

@@ -404,18 +404,6 @@ struct incident_step *request_resolve(struct tracker *t, struct incident *x, boo
  * effect, and `because` is the reason to display. */
 void request_report_rejection(struct tracker *t, struct wait wait, bool writes, bool in_doubt,
                               const char *because);
-/* A narrator may also pass the awaited peers and the length of the wait, as in version 1.3. */
-static inline void request_report_rejection_after(struct tracker *t, node_set peers,
-                                                  uint64_t waited_ns, bool in_doubt,
-                                                  const char *because)
-{
-    request_report_rejection(t, WAIT(t->now.node, peers, tracker_ago(t, waited_ns)), in_doubt,
-                             in_doubt, because);
-}
-#define request_report_rejection(t, awaited, ...)                                                  \
-    _Generic((awaited), struct wait                                                                \
-             : request_report_rejection, default                                                   \
-             : request_report_rejection_after)((t), (awaited), __VA_ARGS__)
 /* Returns the latest fault, repair or change if it happened before `ns`, and otherwise NULL. */
 struct incident *latest_action_if_before(const struct tracker *t, uint64_t ns);
 /* Returns the request or command that caused the current event, or NULL. */

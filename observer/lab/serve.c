@@ -66,7 +66,7 @@ static void write_line(struct served *s, const Orrery__Open *open, double pace)
     if (pace < 1 || pace > 1)
         buf_printf(&s->line, " --pace %.10g", pace);
     put_words(&s->line, "--set", open->settings, open->n_settings);
-    put_words(&s->line, "--flaw", open->flaws, open->n_flaws);
+    put_words(&s->line, "--bug", open->flaws, open->n_flaws);
     buf_append(&s->line, bytes_of("", 1));
 }
 

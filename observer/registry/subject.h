@@ -170,7 +170,6 @@ struct subject {
     /* The field of the node's view that holds its role. For an enum, the role is the field's value.
      * For a boolean that is true, the role is the field's name. */
     const char *role_field;
-    const char *role_alias; /* A second name to which the nodes with `role` answer, or NULL. */
     /* Replaces `role` for a node that was added later, or is NULL. */
     const char *added_role;
     /* The role name for the leader of a helper protocol in `beside`, such as "controller". */

@@ -123,7 +123,7 @@ static void write_line(struct fork *f, const Orrery__Fork *fork, const struct or
     else
         buf_printf(&f->line, " --at %.6fs", (double)fork->at_ns / 1e9);
     if (*fork->line) {
-        buf_printf(&f->line, " --act ");
+        buf_printf(&f->line, " --command ");
         word_quote(fork->line, &f->line);
     }
     buf_append(&f->line, bytes_of("", 1));

@@ -130,8 +130,6 @@ static void copy_roles(const struct session *s, uint32_t node, Orrery__NodeStatu
         into->roles[into->n_roles++] = must_copy(r->elected);
     if (*r->fixed)
         into->roles[into->n_roles++] = must_copy(r->fixed);
-    if (r->alias)
-        into->roles[into->n_roles++] = must_copy(r->alias);
 }
 
 /* Fills in a node's roles and voting status. The voting status comes from the leader's membership

@@ -62,10 +62,9 @@ static void set_elected(struct roles *r, const Orrery__Start *start, const Orrer
                    elected_role_name(start, in, machine, state));
 }
 
-static void set_fixed(struct roles *r, const struct subject *subject, const char *role)
+static void set_fixed(struct roles *r, const char *role)
 {
     (void)snprintf(r->fixed, sizeof r->fixed, "%s", role ? role : "");
-    r->alias = role == subject->role ? subject->role_alias : NULL;
 }
 
 /* Writes the value of an enum or boolean field as text, or "" if the field does not exist. */
@@ -100,7 +99,7 @@ static void update_from_view(struct roles *r, const struct schema_type *type,
                        : *value && strcmp(value, "false") != 0 ? value
                        : added && subject->added_role          ? subject->added_role
                                                                : subject->role;
-    set_fixed(r, subject, role);
+    set_fixed(r, role);
 }
 
 static void update_from_start(struct roles *r, const Orrery__Start *start)
@@ -120,7 +119,7 @@ static void update_membership(struct roles *r, const Orrery__Start *start, const
     subject->membership(start->types[e->head.kind - 1], trace_body(e->head.payload), e->node,
                         &r->outside);
     if (r->outside != was_outside)
-        set_fixed(r, subject, r->outside ? "non-member" : subject->role);
+        set_fixed(r, r->outside ? "non-member" : subject->role);
 }
 
 bool roles_update(struct roles *r, const struct schema *schema, const Orrery__Start *start,
@@ -132,7 +131,7 @@ bool roles_update(struct roles *r, const struct schema *schema, const Orrery__St
     const Orrery__Instance *in = find_instance(start, e->head.instance);
     const struct subject *subject = *r->fixed ? NULL : subject_find(start->instances[0]->protocol);
     if (subject && subject->role && !subject->role_field)
-        set_fixed(r, subject, subject->role);
+        set_fixed(r, subject->role);
     if (e->head.body == ORRERY__EVENT__BODY_START) {
         update_from_start(r, start);
     } else if (e->head.body == ORRERY__EVENT__BODY_TRACE) {

@@ -9,7 +9,6 @@ enum { ROLE_SIZE = 24 };
 
 struct roles {             /* The roles of one node. Initialize this to zero. */
     char fixed[ROLE_SIZE]; /* A role that survives a crash, such as "coordinator" or "broker". */
-    const char *alias;     /* A second name for `fixed`, or NULL. */
     /* A role that ends with the process, such as "leader" or "follower". */
     char elected[ROLE_SIZE];
     bool leads;

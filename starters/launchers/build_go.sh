@@ -32,13 +32,6 @@ bypasses_library() {
         [ -n "$(list_sources -L '"ORRERY_STEP"' <<<"$sources" | list_sources -lE "$calls")" ]
 }
 
-# Earlier starters selected Go 1.19, whatever version was installed.
-warn_about_loop_variables() {
-    if [ "$(head -n 3 go.mod 2>/dev/null | xargs)" = "module node go 1.19" ] && [ -d "$root/src/go/version" ]; then
-        echo "Warning: go.mod selects Go 1.19, in which all iterations of a loop share one variable. To change that, run: go -C ${PWD@Q} mod edit -go=1.22" >&2
-    fi
-}
-
 # Prints an overlay entry for an edited copy of a file in the standard library.
 edit() { # FILE SED_SCRIPT
     sed "$2" "$root/src/$1" >"$work/${1##*/}"
@@ -92,7 +85,6 @@ if [ "${package:-main}" != main ]; then # Unlike `go run`, `go build` accepts a 
     exit $BROKEN
 fi
 root=$("$go" env GOROOT)
-[[ ${*: -1} = *.go ]] || warn_about_loop_variables
 if [ "$mode" = real ]; then
     build "$@" || exit $BROKEN
     exit

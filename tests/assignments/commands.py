@@ -244,7 +244,7 @@ class Commands(WithSolution):
     def assert_fits_one_screen(self, words, pattern):
         """The cause comes first, and the only command comes before the closing lines."""
         lines = self.orrery(1, f"try --jobs 1 --no-shrink {words} ").splitlines()
-        lines = lines[:next(i for i, line in enumerate(lines) if line.endswith(" seeds, 1 failed"))]
+        lines = lines[:next(i for i, line in enumerate(lines) if line.endswith((" seed, 1 failed", " seeds, 1 failed")))]
         report = "\n".join(line for line in lines if not line.startswith("== "))
         self.assertLessEqual(sum(len(line[:-1]) // 80 + 1 for line in report.splitlines()), 20, report)
         self.assertRegex(report, r"(?s)\Afailed .*\n  orrery try [^\n]* --verbose -- [^\n]*\Z")
@@ -289,7 +289,7 @@ class Rules(WithSolution):
                                        (f"3.{sys.version_info.minor}.0", False, "0"), (None, False, "0")):
             failed["assignments"][0].update(python=version, passed=passed)
             self.write("results/anna/ids.json", json.dumps(failed))
-            row = self.grade("anna.notebook --assignment list.yaml --results results", 0 if total else 1)["Anna"]
+            row = self.grade("anna.notebook --problem-set list.yaml --results results", 0 if total else 1)["Anna"]
             self.assertEqual((row["total"], "tested with Python 3.8" in row["notes"]), (total, not total), row)
 
     def test_a_failing_program_earns_its_last_milestone(self):
@@ -361,7 +361,7 @@ class Rules(WithSolution):
         self.orrery(0, "notebook --save in/ben.notebook", "ben")
         self.write("week/list.yaml", "items:\n  - {programming: ../ids, points: 5}\n")
         column = json.loads(self.orrery(0, "assignments ./ids --json"))[0]["id"]
-        files = "in/anna.notebook in/ben.notebook --assignment week/list.yaml"
+        files = "in/anna.notebook in/ben.notebook --problem-set week/list.yaml"
         self.assertEqual([row[f"{column} (self-reported)"] for row in self.grade(files).values()], ["5", "5"])
 
         passed = self.attempt(0, "./ids --json", home="container")

@@ -198,7 +198,7 @@ static void usage(void **state)
     assert_int_equal(LAB_RUN(&l, text, "run", "hartbeat"), 2);
     assert_non_null(strstr(text, "did you mean heartbeat?"));
     assert_int_equal(LAB_RUN(&l, text, "run", "../heartbeat"), 2);
-    assert_int_equal(LAB_RUN(&l, text, "run", "heartbeat", "--headless", "--flaw", "nonsense"), 2);
+    assert_int_equal(LAB_RUN(&l, text, "run", "heartbeat", "--headless", "--bug", "nonsense"), 2);
     assert_int_equal(LAB_RUN(&l, text, "run", "heartbeat", "--headless", "--set", "interval=1"), 2);
     assert_int_equal(LAB_RUN(&l, text, "run", "heartbeat", "--headless", "--nodes", "3"), 2);
     lab_leave(&l);

@@ -129,11 +129,12 @@ static void a_timed_pause_ends_unless_it_is_replaced(void **state)
     assert_non_null(strstr(line, "resume n3"));
 }
 
-static void a_pipe_gets_every_column_of_status(void **state)
+static void status_shows_incarnations_on_request(void **state)
 {
     struct lab *l = *state;
     BEGIN(l, "heartbeat");
-    EXPECT(l, 0, "pid incarnation  role", "status");
+    EXPECT(l, 0, "pid  role", "status");
+    EXPECT(l, 0, "pid incarnation  role", "status", "--all");
 }
 
 static void guesses_lead_to_harmless_commands(void **state)
@@ -198,8 +199,8 @@ static void every_alias_names_a_setting_and_hides_none(void **state)
 static void help_shows_the_standard_name_first(void **state)
 {
     struct lab *l = *state;
-    EXPECT(l, 0, "  --incarnation ", "replay", "--help");
-    assert_non_null(strstr(text, "--boot)"));
+    EXPECT(l, 0, "  --repair ", "disk", "--help");
+    assert_non_null(strstr(text, "--well)"));
     EXPECT(l, 0, "  virtual_nodes=160 (alias: points)", "sandbox", "hashing", "--help");
 }
 
@@ -212,7 +213,7 @@ int main(void)
         AT_HOME(one_side_is_cut_off_from_all_others),
         AT_HOME(random_nodes_follow_the_seed),
         AT_HOME(a_timed_pause_ends_unless_it_is_replaced),
-        AT_HOME(a_pipe_gets_every_column_of_status),
+        AT_HOME(status_shows_incarnations_on_request),
         AT_HOME(guesses_lead_to_harmless_commands),
         AT_HOME(a_choice_answers_to_its_label),
         AT_HOME(an_unknown_setting_lists_the_standard_names),

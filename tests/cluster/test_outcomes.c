@@ -85,7 +85,7 @@ static void a_finished_run_can_still_be_queried(void **state)
 {
     struct lab *l = *state;
     char text[32768], event[24], name[80];
-    assert_int_equal(LAB_RUN(l, text, "run", "wal", "--headless", "--sim", "--seed", "7", "--flaw",
+    assert_int_equal(LAB_RUN(l, text, "run", "wal", "--headless", "--sim", "--seed", "7", "--bug",
                              "ack-before-sync"),
                      1);
     const char *at = strstr(text, "failed       ");

@@ -313,7 +313,7 @@ static void with_replies_before_the_sync_the_loss_is_seen(void **state)
     (void)state;
     struct lab l;
     char text[8192];
-    begin(&l, "--flaw", "ack-before-sync");
+    begin(&l, "--bug", "ack-before-sync");
     assert_true(write_into_break(&l, "written log=wal", "power", "k", true));
     int client = client_of(&l);
     assert_false(has(client, "k", "1"));

@@ -17,7 +17,7 @@ class Classes(unittest.TestCase):
     def test_the_problem_sets_are_accepted(self):
         for path in (folder / name for folder in CLASSES for name in ("assignment.yaml", "warm-up.yaml", "designs.yaml")):
             with self.subTest(path):
-                run = subprocess.run([ORRERY, "tasks", "--assignment", path], capture_output=True, text=True, check=False)
+                run = subprocess.run([ORRERY, "tasks", "--problem-set", path], capture_output=True, text=True, check=False)
                 self.assertEqual(run.returncode, 0, run.stderr)
 
     def test_the_timings_add_up_to_90_minutes(self):

@@ -51,7 +51,7 @@ class OnNewMachine(unittest.TestCase):
 
 class Output(OnNewMachine):
     COMMANDS = ("why bug.orr", "check bug.orr", "incidents bug.orr", "assignments", "assignments id-generator", "labs raft", "--help",
-                "help try", "kill n1", "task raft/split-vote --headless", "sim wal --edition latest --seeds 3 --jobs 1 --bug ack-before-sync")
+                "help try", "kill n1", "task raft/split-vote --headless", "sim wal --seeds 3 --jobs 1 --bug ack-before-sync")
 
     def test_lines_break_between_words_but_not_in_commands(self):
         orrery(RECORD_A_BUG)

@@ -114,7 +114,7 @@ class Replacing(Folder):
     def test_a_run_that_does_not_start_keeps_the_old_recording(self):
         self.succeed(SANDBOX, "--record", "old.orr")
         for command in (f"{SANDBOX} --set nonsense=1", "sandbox kv --headless --set nonsense=1", "sandbox heartbeat --headless --client-port 1",
-                        "sim heartbeat --seed 1 --set nonsense=1", "fork in.orr --at 0.01s --headless --act nonsense",
+                        "sim heartbeat --seed 1 --set nonsense=1", "fork in.orr --at 0.01s --headless --command nonsense",
                         "run heartbeat --sim --headless --set nonsense=1"):
             self.assert_changes_nothing(command, "--record", "old.orr")
         self.assert_changes_nothing("try echo --record old.orr -- ./missing")

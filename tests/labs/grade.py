@@ -163,13 +163,13 @@ class Grading(unittest.TestCase):
 
     def test_an_assignment_sets_the_columns_and_points(self):
         Path("week.yaml").write_text(f"title: Week 1\nitems:\n  - walkthrough: raft\n  - {{task: {CAUSE}, points: 5}}\n")
-        _, [row] = grade({"di": solved("Di")}, "--assignment", "week.yaml")
+        _, [row] = grade({"di": solved("Di")}, "--problem-set", "week.yaml")
         self.assertEqual(list(row.items())[2:5], [("raft (self-reported)", "0"), (CAUSE, "5"), ("total", "5")])
-        self.assertIn(f"#/exercises?title=Week%201&item=raft:1&item={CAUSE}:5", orrery("tasks", "--assignment", "week.yaml").stdout)
+        self.assertIn(f"#/tasks?title=Week%201&item=raft:1&item={CAUSE}:5", orrery("tasks", "--problem-set", "week.yaml").stdout)
 
     def test_a_bad_assignment_is_refused(self):
         Path("bad.yaml").write_text("items:\n  - task: heartbeat/nothing\n")
-        run = orrery("grade", "any", "--assignment", "bad.yaml")
+        run = orrery("grade", "any", "--problem-set", "bad.yaml")
         self.assertEqual(run.returncode, 2)
         self.assertIn("bad.yaml:2:11: there is no task", run.stderr)
 

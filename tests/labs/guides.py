@@ -199,9 +199,9 @@ beats:
     def test_a_problem_set_assigns_a_guide(self):
         problem_set = self.home / "week.yaml"
         problem_set.write_text("title: Week\nitems:\n  - {guide: timeouts, points: 2}\n")
-        self.assertIn("item=guide:timeouts:2", self.run_orrery("tasks", "--assignment", str(problem_set)).stdout)
+        self.assertIn("item=guide:timeouts:2", self.run_orrery("tasks", "--problem-set", str(problem_set)).stdout)
         problem_set.write_text("title: Week\nitems:\n  - {guide: nothing}\n")
-        self.assertIn("there is no guide with figures named 'nothing'", self.run_orrery("tasks", "--assignment", str(problem_set)).stderr)
+        self.assertIn("there is no guide with figures named 'nothing'", self.run_orrery("tasks", "--problem-set", str(problem_set)).stderr)
 
     def test_a_guide_without_a_lab_is_listed_but_cannot_be_run(self):
         self.assertRegex(self.run_orrery("labs").stdout, r"(?s)These guides have no lab:.*timeouts +Timeouts")

@@ -26,7 +26,7 @@ else:
     text = (root / "labs" / options.lab / "lab.yaml").read_text()
 
 command = [f"{os.environ['ORRERY_BIN']}/orrery", "run", options.lab, "--headless", "--record", str(scratch / "run.orr")]
-command += ["--chapter", options.chapter] + ["--sim"] * options.sim + (["--flaw", options.bug] if options.bug else [])
+command += ["--chapter", options.chapter] + ["--sim"] * options.sim + (["--bug", options.bug] if options.bug else [])
 run = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 print(*command, f"\nORRERY_SEED={os.environ.get('ORRERY_SEED')}\n{run.stdout}")
 

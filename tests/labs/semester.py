@@ -1,7 +1,6 @@
 """Checks the semester's plans, and solves and grades every week. Tasks and designs are replayed, and the rest is self-reported."""
 
 import csv
-import hashlib
 import json
 import os
 import re
@@ -16,9 +15,8 @@ ROOT = Path(__file__).resolve().parents[2]
 FOLDER = ROOT / "classes/semester"
 WEEKS = sorted(FOLDER.glob("[0-9][0-9]-*.yaml"))
 OPTIONAL_WEEKS = (8, 14)
-# A class may be halfway through the problem sets of release 1.7, so they must never change.
-RELEASED_WEEKS = sorted(FOLDER.glob("week*.yaml"))
-RELEASED_SHA256 = "b8e09370e9d76d4b21d277d74d24b82ff4acf24afc74e5c0593648030f820806"
+# A class may still use its copy of a problem set from release 1.7.
+RELEASED_WEEK = ROOT / "tests/labs/released-problem-set.yaml"
 STUDENT = "s1"
 os.chdir(os.environ["TMPDIR"])
 
@@ -97,7 +95,7 @@ def grade(week, work):
 
 class Semester(unittest.TestCase):
     def test_every_week_earns_all_points_when_it_is_solved_and_none_otherwise(self):
-        for week in WEEKS + RELEASED_WEEKS:
+        for week in *WEEKS, RELEASED_WEEK:
             with self.subTest(week.name):
                 items = items_of(week)
                 row = grade(week, "".join(solve(kind, name) for kind, name, _ in items))
@@ -114,13 +112,8 @@ class Semester(unittest.TestCase):
                 for percent, failed in [(0, scenarios[0].split()[0]), *milestones]:
                     self.assertEqual(float(grade(week, failed_line(STUDENT, name, failed, version=VERSION))["total"]), percent / 10)
 
-    def test_the_released_problem_sets_are_unchanged_and_unlisted(self):
-        self.assertEqual([week.name for week in RELEASED_WEEKS], [f"week{number:02}.yaml" for number in range(1, 13)])
-        self.assertEqual(hashlib.sha256(b"".join(week.read_bytes() for week in RELEASED_WEEKS)).hexdigest(), RELEASED_SHA256)
-        self.assertNotRegex((FOLDER / "README.md").read_text(), r"\]\(week")
-
     def test_students_see_the_question_the_time_and_the_reading(self):
-        printed = orrery("tasks", "--problem-set", RELEASED_WEEKS[7]).stdout
+        printed = orrery("tasks", "--problem-set", RELEASED_WEEK).stdout
         self.assertRegex(printed, r"(?s)&question=Why%20does.*&item=experiment:raft/break-a-rule:1.*Time: About.*Reading: Ongaro")
 
     def test_the_overview_lists_the_fourteen_weeks(self):

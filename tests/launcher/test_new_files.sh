@@ -55,8 +55,8 @@ mkdir "$copy"
 cp -r "$root"/examples/election/* "$copy/"
 orrery=$copy/build/bin/orrery
 expect_result "a tree with a new protocol builds" 0 '' builds
-expect_result "the protocol is simulated and passes its own checker" 0 ' 0 failed' "$orrery" sim election --edition latest --seeds 20
-expect_result "the checker catches the injected bug" 1 'both won term' "$orrery" sim election --edition latest --seeds 20 --bug no-majority
+expect_result "the protocol is simulated and passes its own checker" 0 ' 0 failed' "$orrery" sim election --seeds 20
+expect_result "the checker catches the injected bug" 1 'both won term' "$orrery" sim election --seeds 20 --bug no-majority
 crash_leader() {
     "$orrery" sandbox election --sim --seed 1 --headless --pace 10 --for 1s --record "$scratch/calm.orr" &&
         "$orrery" fork "$scratch/calm.orr" --headless --at 2s --for 4s --command 'kill leader' --record "$scratch/crash.orr" &&
@@ -83,16 +83,3 @@ draws() {
         cd "$page" && node scripts/wire.mjs && node_modules/.bin/vitest run tests/election.test.ts
 }
 expect_result "the page finds and draws the new stage" 0 '1 passed' draws
-
-# Users have copied earlier versions of the example. The archive is examples/election at commit 97b7f490.
-builds_released_example() {
-    tar -xzmf "$root/tests/launcher/election-1.3.tar.gz" -C "$copy" && builds
-}
-rm "$scratch"/*.orr
-expect_result "the example of version 1.3 builds unchanged" 0 '' builds_released_example
-expect_result "its narrator names the next leader" 0 'n. won the election for term 2' crash_leader
-expect_result "its rules trace the election to the crash" 0 'killed' explain_election
-explain_with_misspelled_rule() {
-    sed -i 's/silence of/slience of/' "$copy/observer/subjects/election/subject.c" && builds && explain_election
-}
-expect_result "a rule that is not understood is reported" 0 "rule 'slience of" explain_with_misspelled_rule

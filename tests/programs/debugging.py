@@ -201,10 +201,10 @@ class Reports(Case):
             self.assertNotIn("request 4", self.orrery(f"log {words}", 0, "request 2"))
         self.orrery("log e999999", 2, "no event e999999")
 
-    def test_one_nodes_json_log_consists_of_strings(self):
+    def test_one_nodes_json_log_consists_of_objects(self):
         Path("node.py").write_text(ECHO_PY)
         self.orrery(f"try echo --nodes 1 --sim --seed 1 --headless --for 2s -- {PYTHON}", 1)
-        self.orrery("log n1 --json", 0, r'"request 1"\n"request 2"\n')
+        self.orrery("log n1 --json", 0, r'"node":"n1","text":"request 1"}\n')
 
     def test_an_older_recordings_faults_belong_to_the_test(self):
         shutil.copy(ROOT / "tests/recordings/try-broadcast.orr", "old.orr")

@@ -49,7 +49,7 @@ static void record_lab(const char *lab, const char *flaw)
     (void)snprintf(line, sizeof line,
                    "XDG_STATE_HOME=%s XDG_RUNTIME_DIR=%s %s run %s --headless --sim --seed 7 "
                    "%s %s --record %s >%s/said 2>&1",
-                   folder, folder, ORRERY, lab, flaw ? "--flaw" : "", flaw ? flaw : "", path,
+                   folder, folder, ORRERY, lab, flaw ? "--bug" : "", flaw ? flaw : "", path,
                    folder);
     int status = system(line);
     assert_true(WIFEXITED(status) && WEXITSTATUS(status) <= 1);

@@ -32,7 +32,7 @@ static void roles_follow_the_membership(void **state)
 {
     (void)state;
     assert_true(shows((struct play){"quorum", {{"add", 1000}}}, 3, "replica|*"));
-    assert_true(shows((struct play){"quorum", {{"add", 1000}}}, 4, "non-replicacoordinator|*"));
+    assert_true(shows((struct play){"quorum", {{"add", 1000}}}, 4, "non-replica|*"));
     assert_true(shows((struct play){"quorum", {{"set all n=4", 2000}}}, 4, "replica|*"));
     assert_true(shows((struct play){"twopc", {{"add", 1000}}}, 7, "spare|*"));
     assert_true(shows((struct play){"hashing", {{"do n3 leave", 2000}}}, 3, "non-member|*"));

@@ -28,7 +28,7 @@ static struct {
 } given = {.page = "grades.html", .site = PAGE_USUAL_URL};
 
 const struct opt grade_opts[] = {
-    {"--assignment", OPT_TEXT, &given.problem_set, "FILE",
+    {"--problem-set", OPT_TEXT, &given.problem_set, "FILE",
      "The problem set to grade (default: every task and built-in programming assignment that "
      "appears in the files, each worth one point)"},
     {"--accept-other-names", OPT_FLAG, &given.accept_other_names, NULL,

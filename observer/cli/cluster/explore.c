@@ -31,7 +31,7 @@ static struct {
 } given = {.faults = NOT_GIVEN, .jobs = NOT_GIVEN};
 
 const struct opt explore_opts[] = {
-    {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--bug", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--faults", OPT_WHOLE, &given.faults, "N",
      "Most faults in one run, from 0 to 5 (default: 1 or 2, depending on the scenario)"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE",

@@ -178,12 +178,6 @@ static void status_place(const Orrery__NodeStatus *n)
     buf_free(&clock);
 }
 
-/* Scripts count the columns, so only a terminal gets the shorter table. */
-static bool shows_incarnations(void)
-{
-    return given.all || !isatty(STDOUT_FILENO);
-}
-
 static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_program)
 {
     char pid[16] = "-";
@@ -192,7 +186,7 @@ static void status_node(const Orrery__NodeStatus *n, bool has_voters, bool runs_
     const char *role = n->n_roles ? n->roles[0] : "-";
     struct buf line = {0};
     buf_printf(&line, "%-6s %-9s %7s", *n->label ? n->label : n->name, n->state, pid);
-    if (shows_incarnations())
+    if (given.all)
         buf_printf(&line, " %11u", n->boot);
     buf_printf(&line, "  %-13s", cli_clean(role));
     size_t details_at = line.len + 2;
@@ -249,7 +243,7 @@ static void status_text(const Orrery__Status *s)
                 (unsigned long long)s->newest);
     buf_free(&time);
     printf("\n%-6s %-9s %7s%s  %-13s  %s\n", "node", "state", "pid",
-           shows_incarnations() ? " incarnation" : "", "role", "details");
+           given.all ? " incarnation" : "", "role", "details");
     for (size_t i = 0; i < s->n_nodes; i++)
         status_node(s->nodes[i], group_has_voters(s, s->nodes[i]->group),
                     run_program_nodes(s->run) > 0);

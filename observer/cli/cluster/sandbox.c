@@ -53,7 +53,7 @@ const struct opt sandbox_opts[] = {
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER",
      "Random seed, which also determines the name of the run"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
-    {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--bug", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--level", OPT_TEXT, &given.level, "LEVEL",
      "Event detail level: full (default), summary, or off"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
@@ -513,17 +513,6 @@ static int run_program(const struct cli_command *c, int dashes, char **argv)
     return try_sandbox_main(c, &request);
 }
 
-/* In a command such as `orrery sandbox -- raft`, the "--" only ends the flags. */
-static bool names_only_a_protocol(int argc, char **argv)
-{
-    struct opt_words words;
-    char why[400];
-    bool parsed = options_parse(sandbox_opts, argc, argv, 1, &words, why, sizeof why);
-    given.settings.n = given.flaws.n = 0; /* The flags will be parsed again. */
-    return parsed && words.n == 1 &&
-           protocols_have(names_resolve_protocol(words.words[0]), why, sizeof why);
-}
-
 int sandbox_main(const struct cli_command *c, int argc, char **argv)
 {
     static struct sandbox sandbox; /* Large, and there is one. */
@@ -532,7 +521,7 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
     int dashes = 1;
     while (dashes < argc && strcmp(argv[dashes], "--") != 0)
         dashes++;
-    if (dashes < argc && !names_only_a_protocol(argc, argv))
+    if (dashes < argc)
         return run_program(c, dashes, argv);
     for (int i = 1; i < argc; i++)
         if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {

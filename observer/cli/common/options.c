@@ -1,7 +1,6 @@
 #include "cli/common/options.h"
 
 #include "base/check.h"
-#include "cluster/aliases.h"
 #include "cluster/units.h"
 
 #include <stdio.h>
@@ -19,7 +18,7 @@ static bool unknown(const struct parse *p, const char *flag)
     const char *flags[64];
     size_t n = 0;
     for (const struct opt *o = p->opts; o->flag && n < 64; o++)
-        flags[n++] = flag_standard(o->flag);
+        flags[n++] = o->flag;
     const char *near = nearest_word(flag, flags, n);
     if (near)
         snprintf(p->why, p->size, "%s has no flag %s; did you mean %s?", p->command, flag, near);
@@ -33,7 +32,7 @@ static bool no_good(const struct parse *p, const struct opt *o, const char *text
 {
     char clean[80];
     text_clean(clean, sizeof clean, bytes_str(text));
-    snprintf(p->why, p->size, "%s needs a %s, not '%s'", flag_standard(o->flag), what, clean);
+    snprintf(p->why, p->size, "%s needs a %s, not '%s'", o->flag, what, clean);
     return false;
 }
 
@@ -62,8 +61,7 @@ static bool take(const struct parse *p, const struct opt *o, const char *text)
     case OPT_LIST: {
         struct opt_list *list = o->into;
         if (list->n == OPT_LIST_MAX) {
-            snprintf(p->why, p->size, "%s can be given at most %d times", flag_standard(o->flag),
-                     OPT_LIST_MAX);
+            snprintf(p->why, p->size, "%s can be given at most %d times", o->flag, OPT_LIST_MAX);
             return false;
         }
         list->items[list->n++] = text;
@@ -76,7 +74,7 @@ static bool take(const struct parse *p, const struct opt *o, const char *text)
 static const struct opt *find(const struct opt *opts, const char *flag, size_t length)
 {
     for (const struct opt *o = opts; o->flag; o++)
-        if (flag_matches(o->flag, flag, length))
+        if (strlen(o->flag) == length && memcmp(o->flag, flag, length) == 0)
             return o;
     return NULL;
 }
@@ -123,11 +121,11 @@ bool options_parse_into(const struct opt *opts, int argc, char **argv, size_t wo
         if (!o)
             return unknown(&p, argv[i]);
         if (o->kind == OPT_FLAG && equals) {
-            snprintf(why, why_size, "%s does not take a value", flag_standard(o->flag));
+            snprintf(why, why_size, "%s does not take a value", o->flag);
             return false;
         }
         if (o->kind != OPT_FLAG && !equals && i + 1 == argc) {
-            snprintf(why, why_size, "%s must be followed by %s", flag_standard(o->flag), o->place);
+            snprintf(why, why_size, "%s must be followed by %s", o->flag, o->place);
             return false;
         }
         const char *value = o->kind == OPT_FLAG ? "" : equals ? equals + 1 : argv[++i];

@@ -58,7 +58,7 @@ const struct opt run_opts[] = {
     {"--seed", OPT_WHOLE, &given.seed, "NUMBER", "Random seed"},
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
-    {"--flaw", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--bug", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
     {"--try", OPT_LIST, &given.attempts, "VALUE",
      "With --headless, try this value in the hands-on step or sandbox (repeatable)"},

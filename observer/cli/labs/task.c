@@ -34,7 +34,7 @@ static struct {
 
 const struct opt tasks_opts[] = {
     {"--json", OPT_FLAG, &given.json, NULL, "Print the list as JSON"},
-    {"--assignment", OPT_TEXT, &given.problem_set, "FILE",
+    {"--problem-set", OPT_TEXT, &given.problem_set, "FILE",
      "List the items of this problem set, and print a link for students"},
     {"--site", OPT_TEXT, &given.site, "URL",
      "Base URL for the student link that --problem-set prints (default: http://127.0.0.1:7400/)"},

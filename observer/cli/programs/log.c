@@ -30,8 +30,7 @@ static struct {
 const struct opt log_opts[] = {
     {"--follow", OPT_FLAG, &given.follow, NULL, "Keep printing new lines as they appear"},
     {"--run", OPT_TEXT, &given.run, "NAME", "The run to use, if several are active"},
-    {"--json", OPT_FLAG, &given.json, NULL,
-     "Print each line as a JSON object, or as a string if you name only a node"},
+    {"--json", OPT_FLAG, &given.json, NULL, "Print each line as a JSON object"},
     {NULL, 0, NULL, NULL, NULL}};
 
 static void put_text(struct timeline *t, const struct entry *e, struct buf *into)
@@ -93,18 +92,6 @@ static void put_json(struct timeline *t, const struct entry *e, struct buf *into
     buf_free(&text);
 }
 
-/* Scripts rely on `orrery log NODE --json` to print one string per line of stderr. */
-static void put_json_string(struct timeline *t, const struct entry *e, struct buf *into)
-{
-    struct buf text = {0};
-    if (e->head.body != ORRERY__EVENT__BODY_LOG_LINE)
-        return;
-    put_text(t, e, &text);
-    text_json(buf_bytes(&text), into);
-    buf_printf(into, "\n");
-    buf_free(&text);
-}
-
 static void print_line(struct printer *p, const struct entry *e)
 {
     struct buf line = {0};
@@ -113,9 +100,7 @@ static void print_line(struct printer *p, const struct entry *e)
         (p->until && e->ordinal > p->until))
         return;
     p->lines_of_nodes += e->node != 0;
-    if (given.json && given.node && !given.file)
-        put_json_string(p->timeline, e, &line);
-    else if (given.json)
+    if (given.json)
         put_json(p->timeline, e, &line);
     else
         log_put_line(p->timeline, e, SIZE_MAX, &line);

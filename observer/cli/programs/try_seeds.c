@@ -290,11 +290,9 @@ static void print_faults(struct bytes lines)
         printf("  and %zu more, which the replay shows\n", count - FAULTS_SHOWN);
 }
 
-/* Scripts match "N seeds, F failed", so only a terminal gets the singular. */
 static void print_tally(uint64_t seeds, int failed)
 {
-    printf("%" PRIu64 " seed%s, %d failed\n", seeds, seeds == 1 && isatty(STDOUT_FILENO) ? "" : "s",
-           failed);
+    printf("%" PRIu64 " seed%s, %d failed\n", seeds, seeds == 1 ? "" : "s", failed);
 }
 
 static void print_shrinking(const struct try_shrunk *s, const struct try_case *original,

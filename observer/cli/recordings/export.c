@@ -26,7 +26,7 @@ static struct {
 
 const struct opt export_opts[] = {
     {"--to", OPT_TEXT, &given.to, "html|shiviz|perfetto|jepsen|clocks",
-     "Output format. 'jepsen' exports the client history. 'clocks' (alias: 'numbers') exports "
+     "Output format. 'jepsen' exports the client history. 'clocks' exports "
      "Lamport and vector timestamps as JSON Lines."},
     {"-o", OPT_TEXT, &given.out, "FILE", "Output file, or - for standard output"},
     {"--from", OPT_TEXT, &given.from, "EVENT", "First event to export, such as e1323"},
@@ -236,8 +236,6 @@ static const char *misuse(const struct opt_words *words, struct export_options *
     if (words->n == 0)
         return wrap_commands(
             "export needs a recording, as in 'orrery export FILE.orr --to html -o FILE.html'");
-    if (given.to && to("numbers"))
-        given.to = "clocks";
     if (!given.to ||
         (!to("shiviz") && !to("perfetto") && !to("html") && !to("jepsen") && !to("clocks")))
         return "export needs --to with one of these formats: html, shiviz, perfetto, jepsen, "

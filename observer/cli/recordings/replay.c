@@ -24,7 +24,7 @@ static struct {
 const struct opt replay_opts[] = {
     {"--rerun", OPT_TEXT, &given.rerun, "NODE", "Re-execute this node from its recorded inputs"},
     {"--to", OPT_TEXT, &given.to, "EVENT", "With --rerun, stop at this event, such as e1323"},
-    {"--boot", OPT_WHOLE, &given.boot, "N",
+    {"--incarnation", OPT_WHOLE, &given.boot, "N",
      "If the node was restarted, re-execute its Nth incarnation (default: the latest)"},
     {"--page", OPT_FLAG, &given.page, NULL, "Open the recording in the browser"},
     {"--at", OPT_TEXT, &given.at, "EVENT", "With --page, start at this event, such as e1323"},

@@ -113,7 +113,7 @@ const struct opt link_opts[] = {
     {"--run", OPT_TEXT, &given.run, "NAME", "The run to show, if several are active"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser, then print the event count and a hash of the events"},
-    {"--act", OPT_TEXT, &given.line, "COMMAND",
+    {"--command", OPT_TEXT, &given.line, "COMMAND",
      "With --headless, execute this command (such as 'kill n2') when the shared run ends"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
      "With --headless, continue for this long past the end of the shared run (default: 0s)"},

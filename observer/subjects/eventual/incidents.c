@@ -426,8 +426,8 @@ static void on_reply(struct tracker *t, const struct entry *e)
         struct incident *x = incident_get(t, r->incident);
         if (x && x->outcome != OUTCOME(FAILED)) {
             (void)step_add_event(x, "reply", t->now); /* The result precedes the verdict. */
-            report_stale_read(t, x, report_missed_write(t, r->writer, r->written_ns), r->key.text,
-                              request_format_reply(e).text, r->writer);
+            report_stale_read(t, x, report_missed_write_of_key(t, 0, r->writer, r->written_ns),
+                              r->key.text, request_format_reply(e).text, r->writer);
         }
         r->node = 0;
     }

@@ -43,7 +43,6 @@ const struct subject subject_quorum = {
     .scenarios = quorum_scenarios,
     .reasons = quorum_reasons,
     .role = "non-replica",
-    .role_alias = "coordinator",
     .role_field = "replica",
     .aliases = aliases,
     .first_step = "Try 'ask n1 SET x 7' to write a value, then 'ask n2 GET x' to read it.",

@@ -17,12 +17,7 @@ struct reason {
     const char *of;
     /* A pattern that selects the cause, which is the latest earlier event that matches it.
      * Alternatives are separated by " | " and tried in order. If this is NULL or nothing matches,
-     * the recorded cause is used. `orrery why` reports a pattern that is not valid.
-     *
-     * These clauses select a fault or a repair instead, but new rules should use `awaited`:
-     * "silence of $FIELD", "silence of anybody", "silence since PATTERN", "no answer of $FIELD",
-     * "no answer of peers", "no answer of servers", "no answer [of $FIELD] along send KIND" and
-     * "return of anybody". */
+     * the recorded cause is used. `orrery why` reports a pattern that is not valid. */
     const char *because;
     /* For an event that ends a wait, the field with the number or name of the awaited node, or ""
      * for all peers. The faults behind that wait take precedence over `because`. An event that the

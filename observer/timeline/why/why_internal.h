@@ -273,9 +273,5 @@ bool why_has_fields(struct timeline *t, const struct entry *e, struct bytes patt
 uint64_t why_waited_ns(struct why_search *w, const struct entry *e);
 /* Returns the latest match before the event `ordinal`, whose fields fill in the pattern, or 0. */
 uint64_t why_find_pattern(struct why_search *w, struct bytes pattern, uint64_t ordinal);
-/* Applies a clause such as "silence of $leader", which adds faults or sets `cause`. Returns false
- * if the text is not such a clause. */
-bool why_apply_clause(struct why_search *w, struct bytes clause, const struct entry *e,
-                      uint64_t *cause);
 
 #endif

@@ -227,10 +227,8 @@ static uint64_t find_rule_cause(struct why_search *w, const struct reason *r, ui
         /* In a rule for several kinds of event, a field may belong to one of the others. */
         if (!strchr(r->of, '|') && !why_has_fields(w->t, &e, words))
             report_invalid_rule(w, words);
-        else if (!why_apply_clause(w, words, &e, &found))
+        else
             found = why_find_pattern(w, words, ordinal);
-        else if (w->faults.n)
-            break;
     }
     if (!found && r->server && why_read_event(w, ordinal, &e)) {
         struct why_wait wait = why_wait_until(&e, 0, 0);

@@ -23,7 +23,7 @@ const queryOf = (address: string): string[] => [...new URLSearchParams(address.s
 
 async function expectGradedProblemSets(page: Page): Promise<void> {
     for (const [i, file] of files.entries()) {
-        const printed = /#\/exercises\S+/.exec(observer.orrery('tasks', '--problem-set', join(folder, file)))?.[0];
+        const printed = /#\/tasks\S+/.exec(observer.orrery('tasks', '--problem-set', join(folder, file)))?.[0];
         const shown = await link(week(page, i + 1), 'Open the problem set').getAttribute('href');
         expect(queryOf(shown ?? ''), file).toEqual(queryOf(printed ?? ''));
     }

@@ -15,7 +15,7 @@ async function fork(page: Page, line: string): Promise<void> {
     const sheet = page.getByRole('dialog');
     await sheet.getByRole('button', { name: 'kill n1' }).waitFor(); // what else might be done
     await sheet.getByLabel(/Command to run at this point/).fill(line);
-    await sheet.getByText(line ? `--act '${line}'` : 'orrery fork').waitFor();
+    await sheet.getByText(line ? `--command '${line}'` : 'orrery fork').waitFor();
     await sheet.getByRole('button', { name: 'Fork' }).click();
 }
 

@@ -272,7 +272,7 @@ describe('a recording', () => {
     beforeAll(() => {
         mkdirSync(folder, { recursive: true });
         record('keeps.orr', 'kv', '--seed', '1');
-        record('breaks.orr', 'kv', '--seed', '2', '--flaw', 'ack-before-sync');
+        record('breaks.orr', 'kv', '--seed', '2', '--bug', 'ack-before-sync');
     });
 
     it.each(both)('has its verdict on the shelf, and what shows it beside its timeline, on %s', async (_, size, theme) => {

@@ -48,7 +48,7 @@ const orrery = (line: string): Promise<{ stdout: string; stderr: string }> =>
 async function verifyAndGrade(notebook: string): Promise<string> {
     writeFileSync(join(cwd, 'week.yaml'), 'items: [{programming: gossip-broadcast, points: 5}]');
     writeFileSync(join(cwd, 'ada.notebook'), notebook);
-    const grade = 'grade ada.notebook --assignment week.yaml';
+    const grade = 'grade ada.notebook --problem-set week.yaml';
     expect((await orrery(`${grade} --programs programs`)).stderr).toContain('with Python 3.14');
     const tested = await orrery('try gossip-broadcast --json --jobs 1 -- python3 programs/ada/gossip-broadcast.py');
     mkdirSync(join(cwd, 'results/ada'), { recursive: true });
@@ -218,7 +218,7 @@ describe.runIf(site !== '')('the workbench', () => {
         expect(readFileSync(join(cwd, 'ben/shard-moves.js'), 'utf8')).toBe(wrong);
 
         const listing = (await orrery('tasks --problem-set shards.yaml')).stdout;
-        await go(page, /#\/exercises\S+/.exec(listing)![0]);
+        await go(page, /#\/tasks\S+/.exec(listing)![0]);
         await page.getByRole('link', { name: /Moving shards.*2 of 5 points/ }).click();
         const points = page.getByRole('region', { name: 'Your points' });
         await points.getByText('You have earned 2 of 5 points').waitFor();

@@ -19,8 +19,6 @@
 
     const id = $props.id();
     const { play, shown, motion } = usePlay();
-    // A board for version 1.3, which has `describe`, always delivers its messages here.
-    const delivers = $derived(attached || play.hand.describe !== undefined);
     let scroller = $state<HTMLElement>();
     let width = $state(600);
     // A delivered message keeps its place until it has a row, and its reply appears only after that.
@@ -128,7 +126,7 @@
     {/each}
     {#each held as message, i (message.event)}
         {@const top = `${y(rows.length + i)}px`}
-        {#if delivers && shown().held.some(({ event }) => event === message.event)}
+        {#if attached && shown().held.some(({ event }) => event === message.event)}
             <div
                 class="held"
                 style:left="min({x(message.to) - (narrow ? 56 : 10)}px, 100% - {narrow ? 145 : 260}px)"
@@ -140,7 +138,7 @@
                         >Deliver twice</MoveButton
                     >{/if}
             </div>
-        {:else if !delivers}
+        {:else if !attached}
             <p class="below awaited" style:left="{x(message.to) + 10}px" style:top>
                 {play.hand.message?.(message, shown()).label}
             </p>

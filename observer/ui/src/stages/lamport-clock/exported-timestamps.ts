@@ -17,7 +17,7 @@ interface Line {
 
 const labelLengthMax = 12;
 
-/** Parses the output of `orrery export --to numbers`. `lanes` maps the nodes' names to their IDs. */
+/** Parses the output of `orrery export --to clocks`. `lanes` maps the nodes' names to their IDs. */
 export function parseTimestamps(lines: string, lanes: readonly { node: number; name: string }[]): LamportClock {
     const nodes = new Map(lanes.map((l) => [l.name, l.node]));
     const events = lines
