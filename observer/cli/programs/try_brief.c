@@ -1,6 +1,7 @@
 #include "cli/programs/try_brief.h"
 
 #include "base/lines.h"
+#include "check/try_traits.h"
 #include "cli/common/cli.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -27,6 +28,7 @@ struct paragraph {
     size_t first, end; /* The range of the lines that are shown. */
     size_t anchor;     /* The line that matters most. */
     bool hidden;
+    bool keeps_requests; /* A line with a request stays for as long as one of its replies does. */
 };
 
 struct brief {
@@ -140,11 +142,33 @@ static bool is_verdict(enum kind kind)
     return kind == CAUSE || kind == CONSEQUENCE || kind == WARNING;
 }
 
+static size_t indentation(struct bytes line)
+{
+    return (size_t)(line_trim(line).base - line.base);
+}
+
+/* Stands for the lines before the first one that is shown. */
+static void put_omission(const struct paragraph *p, struct buf *into)
+{
+    size_t request = p->first;
+    while (request > 0 && indentation(p->lines[request]) >= indentation(p->lines[p->first]))
+        request--;
+    if (p->keeps_requests && indentation(p->lines[request]) < indentation(p->lines[p->first])) {
+        if (request > 0)
+            buf_printf(into, "  ...\n");
+        put_quoted_line(p->lines[request], into);
+        if (request + 1 < p->first)
+            buf_printf(into, "    ...\n");
+    } else {
+        buf_printf(into, "  ...\n");
+    }
+}
+
 static void put_paragraph(const struct paragraph *p, struct buf *into)
 {
     wrap_put(p->prose, is_verdict(p->kind) ? LABEL_COLUMNS : 0, width(), into);
     if (p->first > 0 && p->kind != SOURCE)
-        buf_printf(into, "  ...\n");
+        put_omission(p, into);
     for (size_t i = p->first; i < p->end; i++)
         if (p->kind == STEPS)
             wrap_put(p->lines[i], STEP_COLUMNS, width(), into);
@@ -179,11 +203,6 @@ static bool fits(const struct brief *b)
         rows += line.len ? (line.len + width() - 1) / width() : 1;
     buf_free(&text);
     return rows <= ROWS;
-}
-
-static size_t indentation(struct bytes line)
-{
-    return (size_t)(line_trim(line).base - line.base);
 }
 
 /* Removes the first line that is shown, together with a line that only continues it. */
@@ -267,6 +286,8 @@ static void put_failure(const struct report *r, struct bytes source, struct try_
     try_repeat_print(cli_invocation(), &again, &b.command);
     buf_printf(&b.command, "\n");
     collect(&b, r, source);
+    for (struct paragraph *p = b.paragraphs; p < b.paragraphs + b.n; p++)
+        p->keeps_requests = p->kind == EXPLANATION && try_has_clerks(again.workload);
     fit_to_screen(&b);
     put_report(&b, into);
     for (size_t i = 0; i <= CAUSE; i++)
