@@ -120,6 +120,7 @@ bool try_parse_availability(struct try_options *options, const char *text, char 
                             size_t why_size);
 bool try_options_check(const struct try_options *options, char *why, size_t why_size);
 
+bool try_options_have_setting(const struct try_options *o, const char *setting);
 /* Returns whether the settings select operations or stop the clients early, as shrinking does. */
 bool try_options_are_shrunk(const struct try_options *options);
 /* Returns the node names in the format that roster_parse() reads. */

@@ -49,14 +49,6 @@ bool try_attempt(struct try_attempts *a, const struct try_options *o, nsec lengt
            bytes_equal(buf_bytes(&c->signature), buf_bytes(&a->failure->signature));
 }
 
-static bool has_setting(const struct try_options *o, const char *setting)
-{
-    for (size_t i = 0; i < o->n_settings; i++)
-        if (strcmp(o->settings[i], setting) == 0)
-            return true;
-    return false;
-}
-
 /* Most bugs of a key/value lab need a server that misses a whole snapshot during a fault. The
  * faults therefore start sooner but keep their length, and snapshots become more frequent. */
 static struct try_options condense(const struct try_options *o, bool is_shortest)
@@ -66,7 +58,7 @@ static struct try_options condense(const struct try_options *o, bool is_shortest
     small.nemesis.delay = 0;
     small.duration = duration < o->duration ? duration : o->duration;
     small.rate = is_shortest ? o->rate : o->rate / 2;
-    if (has_setting(o, "lab_part=compaction") && o->n_settings + 3 <= TRY_SETTINGS_MAX)
+    if (try_options_have_setting(o, "lab_part=compaction") && o->n_settings + 3 <= TRY_SETTINGS_MAX)
         small.settings[small.n_settings++] = "max_raft_state=250";
     return small;
 }

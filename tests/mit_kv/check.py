@@ -14,7 +14,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ORRERY, PART = os.path.abspath(sys.argv[1]), sys.argv[2]
 GO_MINOR = int(re.search(r"go1\.(\d+)", subprocess.check_output(["go", "env", "GOVERSION"], text=True))[1])
-FULL = r"passes everything|no-entry|installs-again|trusts-wrong|a race|move-forgets|wakes-on-index|later parts"
+FULL = r"passes everything|no-entry|installs-again|trusts-wrong|a race|move-forgets|wakes-on-index|later parts|sleeps|keeps-|never-gives|pauses-all|no-op|late snapshot|older editions|no pointer"
 LABS = {"kvraft": 2024, "shardkv": 2024, "kvraft1": 2025, "shardkv1": 2025}
 SCREEN_ROWS = 24
 # Each planted bug has a scenario whose default seeds find it, and a pattern of the report. {WORD} is the line with the comment WORD.
@@ -22,14 +22,24 @@ FAILURES = [
     ("kvraft", "bug-wakes-on-index", "service --scenario partitions", "linearizable: "),
     ("kvraft", "bug-reads-locally", "service --scenario partitions", r'Get\("\d"\) missed \w+\(.*which had already returned.* at {local read}'),
     ("kvraft", "bug-reads-locally", "service --scenario idle-restart", r"missed .*even after an election, a snapshot or a restart"),
+    ("kvraft", "no-op bug-reads-locally", "service --scenario idle-restart", "missed "),
+    ("kvraft", "bug-sleeps", "service --scenario speed", r"needed 1\d\d\.\d ms per write, but the course allows 33.3 ms"),
+    ("kvraft", "bug-keeps-requests", "snapshots --scenario snapshot-size", r"snapshot of \d+ bytes on n\d, but the course allows 500"),
     ("kvraft", "bug-blocks-applier", "service --scenario partitions", r"did not return during 20 s.*{notification} \(chan send\)"),
     ("kvraft", "bug-stops-compacting", "snapshots --scenario lagging", r"disk-size: n\d kept \d+ bytes of Raft state"),
     ("kvraft", "bug-forgets-log", "service --scenario crashes --faults blackout", "applied a different command at index"),
     ("kvraft1", "bug-trusts-wrong-leader", "service --scenario new-leaders", "returned ErrVersion, but took effect.*ErrMaybe.*{returned}"),
+    ("kvraft1", "bug-creates-no-key", "service --scenario lost-replies", r"Put\(.*, 0\) returned ErrNoKey A Put with version 0 must create"),
+    ("kvraft1", "bug-sends-no-put", "service --scenario lost-replies", "ErrMaybe, but a later Get saw no newer version.*{unsent} without an RPC"),
+    ("kvraft1", "bug-gives-up", "service --scenario crashes", "linearizable: .*ErrMaybe"),
+    ("kvraft1", "bug-always-maybe", "service --scenario speed", "got ErrMaybe from a Put, although nothing failed"),
     ("shardkv", "bug-move-forgets-clerks", "shards --scenario moves", r"took effect twice.*gave shard \d to group 10\d"),
     ("shardkv", "bug-no-entry-in-new-term", "shard-snapshots --scenario idle-groups", "did not return during 30 s"),
     ("shardkv", "bug-query-goes-back", "shards --scenario moves --for 2s", r"got configuration \d+ from Query after configuration \d+"),
     ("shardkv1", "bug-installs-again", "controllers", "linearizable: "),
+    ("shardkv1", "bug-never-gives-up", "controllers --scenario competition", "A controller kept calling a group that had left"),
+    ("shardkv1", "bug-pauses-all-shards", "shards --scenario stalled-move", r"finished \d+ Gets during a move, but the course requires 100"),
+    ("shardkv1", "bug-keeps-shards", "shard-snapshots --scenario deletion", r"a move of shards had added \d+ bytes to the snapshots"),
 ]
 ADAPTER_WORDS = r"orrery_adapter|\bgob\b|fsync|in_reply_to|still_handling|led_term"
 
@@ -60,6 +70,7 @@ def expect_one_screen(output):
     report = output[output.index("failed   "):]
     assert sum(max(1, (len(line) + 79) // 80) for line in report.splitlines()) <= SCREEN_ROWS, report
     assert not re.search(ADAPTER_WORDS, report), report
+    assert not re.search(r"RPCs:\n( +\.\.\.\n)* +n\d", report), f"a reply without its request in:\n{report}"
 
 
 def passes(lab, test):
@@ -82,6 +93,7 @@ def finds(lab, bug, test, pattern):
     output = orrery(f"try mit-kv-{test} --jobs 1 --no-shrink -- {lay_out(lab)}", 1, bug)
     expect(pattern, output)
     expect_one_screen(output)
+    assert "delays no goroutine" not in " ".join(output.split()), output
 
 
 def a_failure_is_shrunk_and_its_commands_lead_to_the_server():
@@ -100,6 +112,53 @@ def a_failure_is_shrunk_and_its_commands_lead_to_the_server():
 def a_race_between_a_snapshot_and_the_applier_is_named():
     output = orrery(f"try mit-kv-snapshots --scenario lagging --strict --jobs 1 --no-shrink -- {lay_out('kvraft')}", 1, "bug-handler-sends-snapshot")
     expect(r"apply-order: on n\d, {applier} sent index \d+ on applyCh after the snapshot of index \d+", output)
+    expect("This test passes if Orrery delays no goroutine", output)
+    expect_one_screen(output)
+
+
+def edit(file, old, new):
+    """Returns the place of the change, such as raft.go:12."""
+    text = file.read_text()
+    file.write_text(text.replace(old, new))
+    return f"{file.name}:{text[:text.index(old)].count(chr(10)) + 1}"
+
+
+def a_late_snapshot_is_named():
+    folder = lay_out("kvraft")
+    line = edit(folder.parent / "raft/replication.go", "rf.commit(args.PrevIndex)", "rf.commit(args.PrevIndex); rf.lastApplied = rf.Base; "
+                "go func(m ApplyMsg) { rf.applyCh <- m }(rf.snapshotMessage())")
+    output = orrery(f"try mit-kv-snapshots --scenario lagging --jobs 1 --no-shrink -- {folder}", 1)
+    expect(rf"{line} sent the snapshot of index \d+ on applyCh after index", output)
+    expect_one_screen(output)
+
+
+def misuses_of_gob_are_named():
+    folder = lay_out("kvraft")
+    raft = folder.parent / "raft"
+    for name in ("Commit int", "Commit:", "Commit <", "Commit\n"):
+        edit(raft / "replication.go", name, name.replace("C", "c"))
+    edit(raft / "replication.go", "var reply AppendReply", "reply := AppendReply{Retry: 1}")
+    edit(raft / "raft.go", "type durable struct {", "type durable struct { votes int")
+    edit(raft / "raft.go", "&durable{},", "&durable{VotedFor: nobody},")
+    for test in (f"mit-raft-log --sim --seed 1 --headless -- {raft}", f"mit-kv-service --scenario crashes --sim --seed 1 --headless -- {folder}"):
+        output = orrery(f"try {test}", int("raft-log" in test))
+        expect(r"Gob drops lowercase fields \(durable.votes, AppendArgs.commit\)", output)
+        expect("gob-fields: gob drops lowercase fields: durable.votes, AppendArgs.commit", output)
+        expect("gob-defaults: .*: durable.VotedFor at {restore}, AppendReply.Retry", output)
+
+
+def a_reply_that_is_no_pointer_is_named():
+    folder = lay_out("kvraft")
+    edit(folder / "server.go", "Do(args *Args, reply *Reply) {", "Do(args *Args, copied Reply) { reply := &copied")
+    output = orrery(f"try mit-kv-service --scenario lost-replies --sim --seed 1 --headless -- {folder}", 1)
+    expect(r"KVServer.Do is no RPC handler, because its reply \(kvraft.Reply\) is not a pointer", output)
+
+
+def older_editions_lack_some_of_the_tests():
+    folder = lay_out("kvraft")
+    (folder / "test_test.go").write_text("package kvraft\nfunc TestBasic3A() {}\n")
+    expect("scenario", orrery(f"try mit-kv-service --scenario speed -- {folder}", 2))
+    expect("restarts, idle-groups(?!, deletion)", orrery(f"try mit-kv-shard-snapshots --scenario deletion -- {lay_out('shardkv')}", 2))
 
 
 def an_unwritten_service_is_named():
@@ -169,7 +228,8 @@ def cases():
     for test in (a_failure_is_shrunk_and_its_commands_lead_to_the_server, a_race_between_a_snapshot_and_the_applier_is_named,
                  a_handler_may_wait_in_a_group_that_lost_its_shard, a_solution_without_instrumentation_may_rely_on_one_process,
                  rare_snapshots_count_as_written, an_unwritten_service_is_named, unwritten_later_parts_are_named,
-                 a_shared_global_and_an_exit_are_named, bad_input_is_refused):
+                 a_shared_global_and_an_exit_are_named, bad_input_is_refused, a_late_snapshot_is_named, misuses_of_gob_are_named,
+                 a_reply_that_is_no_pointer_is_named, older_editions_lack_some_of_the_tests):
         yield test.__name__.replace("_", " "), test, ()
     for lab in LABS:
         yield f"a correct {lab} passes everything", passes, (lab, "mit-kv")

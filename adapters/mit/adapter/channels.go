@@ -95,7 +95,7 @@ func Sending(line string, value any) {
 		return
 	}
 	if !calm && ledTerm < 0 && locksHeld == 0 && lastHeard != lastChance {
-		if random.Intn(100) < heldPercent {
+		if random.Intn(100) < heldPercent && !undelayed {
 			holdBack()
 		}
 		lastChance = lastHeard

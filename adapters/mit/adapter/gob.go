@@ -46,7 +46,7 @@ func (e encoder) encode(value any) {
 }
 
 func toGob(value any) []byte {
-	e := takeEncoder(reflect.TypeOf(value))
+	e := takeEncoder(reflect.TypeOf(Encodes(value)))
 	e.output.Write(e.definitions)
 	e.encode(value)
 	data := bytes.Clone(e.output.Bytes())
@@ -92,6 +92,7 @@ func definitionsSize(data []byte) (at int) {
 }
 
 func fromGob(data []byte, into any) {
+	Decodes("", into)
 	definitions := data[:definitionsSize(data)]
 	// An interface value may define its type again, which only a new decoder accepts.
 	if d, known := decoders[string(definitions)]; known {

@@ -75,13 +75,14 @@ func describeFields(v reflect.Value) (text string, exact bool) {
 	return strings.Join(fields, " "), exact
 }
 
-func warnAboutOrder(sender, receiver, summary string) {
-	const rule = "Raft must send entries and snapshots on applyCh in the order of the log, so only one goroutine should send them."
+func describeDisorder(sender, receiver, summary string) object {
+	place, verb := sender, "sent "
 	if sender == "" {
-		warn(site{line: receiver}, "received "+summary, rule)
-	} else {
-		warn(site{line: sender}, "sent "+summary, rule)
+		place, verb = receiver, "received "
 	}
+	return object{"type": "lab_warning", "place": place, "summary": verb + summary,
+		"details": "Raft must send entries and snapshots on applyCh in the order of the log, so only one goroutine should send them.\n" +
+			"This may be harmless."}
 }
 
 // settleOffer runs at the next message, when the service can no longer decline the snapshot.
@@ -90,7 +91,9 @@ func settleOffer() {
 		return
 	}
 	if installedIndex = offered.index; offered.index < offered.before {
-		warnAboutOrder(offered.line, offered.receiver, fmt.Sprintf("the snapshot of index %d on applyCh after index %d", offered.index, offered.before))
+		event := describeDisorder(offered.line, offered.receiver, fmt.Sprintf("the snapshot of index %d on applyCh after index %d", offered.index, offered.before))
+		event["late_snapshot"] = true
+		reportFinding(event)
 		lastReceived = unknown
 	}
 	offered = nil
@@ -133,9 +136,9 @@ func receiveCommand(d delivery, command reflect.Value, receiver string) {
 	switch {
 	case lastReceived == unknown || d.index == lastReceived+1:
 	case d.index <= installedIndex && d.index <= lastReceived:
-		warnAboutOrder(d.sender(), receiver, fmt.Sprintf("index %d on applyCh after the snapshot of index %d", d.index, installedIndex))
+		reportFinding(describeDisorder(d.sender(), receiver, fmt.Sprintf("index %d on applyCh after the snapshot of index %d", d.index, installedIndex)))
 	default:
-		warnAboutOrder(d.sender(), receiver, fmt.Sprintf("index %d on applyCh when index %d was next", d.index, lastReceived+1))
+		reportFinding(describeDisorder(d.sender(), receiver, fmt.Sprintf("index %d on applyCh when index %d was next", d.index, lastReceived+1)))
 	}
 	lastReceived = max(lastReceived, d.index)
 }

@@ -42,10 +42,9 @@ type caller struct {
 }
 
 const (
-	unlimited                 = -1
-	shownAttempts, shownBytes = 4, 64
-	// Later attempts are slowed down, because many Clerks never sleep.
-	hastyAttempts, hastePause    = 6, 80 * time.Millisecond
+	unlimited                    = -1
+	shownAttempts, shownBytes    = 4, 64
+	hastyAttempts                = 6
 	busyCheckInterval, quietTime = 2 * time.Second, 6 * time.Second
 
 	errorMaybe, errorNoKey, errorVersion = 13, 20, 22
@@ -54,6 +53,9 @@ const (
 )
 
 var (
+	// A call's later attempts are slowed down, because many Clerks never sleep.
+	hastePause = 80 * time.Millisecond
+
 	callers    []*caller
 	clerks     = map[string]*caller{} // For each client.
 	lastCaller = map[string]*caller{} // The Clerk or controller that serves a client's latest request.
@@ -175,9 +177,6 @@ func (c *caller) decisiveAttempts() (shown []*attempt) {
 // describeAttempts returns the fields that observer/subjects/workload/check_mit_kv.c reads.
 func (c *caller) describeAttempts() object {
 	shown := c.decisiveAttempts()
-	if len(shown) == 0 {
-		return object{}
-	}
 	var lines []string
 	for i, a := range shown {
 		if i == 0 || a.request != shown[i-1].request {
@@ -193,16 +192,22 @@ func (c *caller) describeAttempts() object {
 		}
 		lines = append(lines, "  "+server+" "+outcome)
 	}
-	last := shown[len(shown)-1]
-	if c.busy && !c.isController && c.callsDepartedGroup {
+	if c.busy && c.callsDepartedGroup && c.isController {
+		return object{"attempts": "A controller kept calling a group that had left and no longer answers.\n" +
+			"It must give up once another controller has finished the change."}
+	} else if c.busy && c.callsDepartedGroup {
 		lines = append(lines, "The Clerk then called a group that had left and no longer answers. It must query the configuration again.")
 	}
+	if len(shown) == 0 {
+		return object{"attempts": strings.Join(lines, "\n")}
+	}
+	last := shown[len(shown)-1]
 	return object{"attempts": strings.Join(lines, "\n"), "server": names[last.node], "call": last.id,
 		"resent": len(c.attempts) > 1, "in_handler": last.outcome == stillRunning}
 }
 
 func describeStuckCall(client string) object {
-	if c := lastCaller[client]; c != nil && len(c.attempts) > 0 {
+	if c := lastCaller[client]; c != nil && (len(c.attempts) > 0 || c.callsDepartedGroup) {
 		return c.describeAttempts()
 	}
 	if client == "" {

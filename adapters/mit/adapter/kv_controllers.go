@@ -33,6 +33,8 @@ const (
 	competing
 )
 
+const timePerRPC = 15 * time.Millisecond // About as long as a group needs to commit a request.
+
 type controller struct {
 	Controller
 	*caller
@@ -42,10 +44,13 @@ var (
 	configurationExists = make(chan struct{})
 	firstController     controller
 	newest              Configuration // The latest one that Query has returned.
+	proposed            Configuration // The latest one for which a group has been asked to join, since 2025.
 	reconfiguring       bool
 	// The lab shuts down a group that has left. Here, it only stops answering the last node, because
 	// other groups may still need its shards.
 	departed = map[int]bool{}
+	// How many attempts to join have begun and ended, for each group.
+	joinsBegun, joinsEnded = map[int]int{}, map[int]int{}
 )
 
 func startControllerReplicas() {
@@ -79,6 +84,9 @@ func joinFirstGroup() {
 	close(configurationExists)
 }
 
+// Proposes runs before ChangeConfigTo adds a group.
+func Proposes(next Configuration) { proposed = next }
+
 // latest replaces an outdated result of Query, so that the test does not act on it.
 func (c controller) latest() Configuration {
 	known, result := newest, c.Query()
@@ -97,9 +105,16 @@ func (c controller) toggle(group int) {
 	id, groups := service.FirstGroup+group, c.latest().Groups
 	if !slices.Contains(groups, id) {
 		delete(departed, group)
+		joinsBegun[group]++
 		c.Join(id, serverNames(group))
+		joinsEnded[group]++
 	} else if len(groups) > 1 {
+		joins := joinsEnded[group]
 		c.Leave(id)
+		// The group must keep running if another controller may be adding it again.
+		if !slices.Contains(c.latest().Groups, id) && joinsBegun[group] == joins {
+			departed[group] = true
+		}
 	}
 }
 
@@ -139,9 +154,14 @@ func interrupt(r request) {
 	}
 }
 
+// compete lets two controllers make changes at once. A third one starts in the middle, so it may
+// still be repeating a change when the group that has left is shut down.
 func compete(r request) {
 	first, second := takeOver(r.client), takeOver(r.client)
 	firstDone, secondDone := first.toggleInBackground(r.Group), second.toggleInBackground(r.Rival)
+	time.Sleep(time.Duration(r.CutAfter) * timePerRPC)
+	takeOver(r.client).busy = false
+	lastCaller[r.client] = second.caller
 	<-secondDone
 	lastCaller[r.client] = first.caller
 	<-firstDone
@@ -176,7 +196,9 @@ func reconfigure(r request) object {
 	c := firstController
 	c.begin(r.client)
 	before := c.latest()
+	isMember := slices.Contains(before.Groups, service.FirstGroup+r.Group)
 	switch {
+	case r.Only == "join" && isMember, r.Only == "leave" && !isMember:
 	case settings.Controllers == steady || c.Recover == nil:
 		c.toggle(r.Group)
 	case r.CutAfter == 0:
@@ -189,9 +211,6 @@ func reconfigure(r request) object {
 		interrupt(r)
 	}
 	after := c.latest()
-	if id := service.FirstGroup + r.Group; settings.Controllers == steady && slices.Contains(before.Groups, id) {
-		departed[r.Group] = !slices.Contains(after.Groups, id)
-	}
 	c.busy, reconfiguring = false, false
 	return object{"moves": describeMoves(before, after)}
 }

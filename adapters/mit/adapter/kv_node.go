@@ -29,6 +29,7 @@ type Service struct {
 	ControllerReplicas int  // 0 without shards.
 	FirstGroup         int  // The ID of the first replica group.
 	Versioned          bool // Put takes a version, as it has since 2025.
+	HasSpeedTest       bool
 }
 
 // A Seat holds the arguments for starting a server.
@@ -44,11 +45,14 @@ type request struct {
 	client                  string
 	Key, Keys, Group, Rival int
 	Value, To, Stuck        string
+	Only                    string // If this is "join" or "leave", the group must not do the opposite.
 	Controllers             controllerFaults
-	FaultsMs                int `json:"faults_ms"`
-	MaxRaftState            int `json:"max_raft_state"` // 0 stands for the lab's value.
-	SilenceMs               int `json:"silence_ms"`
-	CutAfter                int `json:"cut_after"` // 0 if the controller meets no fault.
+	Test                    courseTest
+	NoDelays                bool `json:"no_delays"`
+	FaultsMs                int  `json:"faults_ms"`
+	MaxRaftState            int  `json:"max_raft_state"` // 0 stands for the lab's value.
+	SilenceMs               int  `json:"silence_ms"`
+	CutAfter                int  `json:"cut_after"` // 0 if the controller meets no fault.
 }
 
 const (
@@ -127,7 +131,10 @@ func newSeat(server int, persister any) Seat {
 
 // configure follows each start of the node, and only this request tells whether to take snapshots.
 func configure(r request) {
-	settings, currentPart, delaysChannels = &r, r.Part, true
+	settings, currentPart, delaysChannels, undelayed = &r, r.Part, true, r.NoDelays
+	if r.Test == speedTest || r.Test == progressTest { // The adapter's own pauses must not make a solution slow.
+		spinPause, hastePause = time.Millisecond, time.Millisecond
+	}
 	if r.MaxRaftState > 0 {
 		maxRaftState = r.MaxRaftState
 	}
@@ -147,6 +154,7 @@ func configure(r request) {
 	if raft == nil {
 		refuse("The server has no field rf, which the lab's tester reads.")
 	}
+	receivers[0] = append(receivers[0], Inspector{})
 	close(started)
 	pollState()
 }
@@ -204,6 +212,8 @@ func serveRequest(r request) {
 		r.answer(object{"lab_details": inspect(r.Stuck)})
 	case "reconfigure":
 		r.answer(object{"lab_details": reconfigure(r)})
+	case "run_test":
+		r.answer(object{"done": continueTest(r.client)})
 	case "read", "write", "append", "cas":
 		callClerk(r)
 	default:

@@ -23,7 +23,8 @@ const (
 	reminder                         = "still_handling"
 	reminderInterval, longestSilence = 250 * time.Millisecond, 400 * time.Millisecond
 	longestRequestDelay              = 100 * time.Millisecond
-	lostPercent                      = 10 // Of the replies to servers and controllers.
+	longestRefusal                   = 100 * time.Millisecond // Of a call to a server that the lab has shut down.
+	lostPercent                      = 10                     // Of the replies to servers and controllers.
 )
 
 // A response is a reply or a reminder.
@@ -128,8 +129,11 @@ func CallService(address int, method string, args, reply any) bool {
 	case isRaft:
 		fromGob(callLocally(replica, method, args), reply)
 		return true
-	case !c.mayCall() || node >= len(names) || c.callsDepartedGroup:
+	case !c.mayCall() || node >= len(names):
 		time.Sleep(longestSilence)
+		return false
+	case c.callsDepartedGroup:
+		sleepUpTo(longestRefusal)
 		return false
 	case node == me: // The simulator's nodes have no link to themselves.
 		time.Sleep(time.Millisecond)
@@ -150,8 +154,8 @@ func findHandler(replica int, method string) reflect.Value {
 	for _, receiver := range receivers[replica] {
 		object := reflect.ValueOf(receiver)
 		handler := object.MethodByName(name)
-		if follow(object).Type().Name() == kind && handler.IsValid() && handler.Type().NumIn() == 2 &&
-			handler.Type().In(1).Kind() == reflect.Pointer {
+		if follow(object).Type().Name() == kind && handler.IsValid() {
+			checkSignature(method, handler.Type())
 			return handler
 		}
 	}

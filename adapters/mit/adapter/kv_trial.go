@@ -123,7 +123,7 @@ func runServiceTrial() {
 	} else if isSharded() {
 		firstPart, parts = shardsPart, controllersPart
 	}
-	fmt.Fprintf(&stdout, "service %d %t\n", firstPart, service.Versioned)
+	fmt.Fprintf(&stdout, "service %d versions=%t speed=%t\n", firstPart, service.Versioned, service.HasSpeedTest)
 	names, currentPart = []string{"trial"}, compaction
 	t := beginTrial(parts)
 	t.report("early", parts)

@@ -157,12 +157,21 @@ func handle(from int, name string, data []byte) (reply any) {
 		handlers[name] = reflect.ValueOf(raft).MethodByName(name)
 	}
 	handler := handlers[name]
-	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Pointer {
+	if !handler.IsValid() {
 		panic(fmt.Sprintf("%s called Raft.%s, but there is no such RPC handler", names[from], name))
 	}
+	checkSignature("Raft."+name, handler.Type())
 	watchHandler(from, name, func() { reply = callHandler(handler, data) })
 	noteActivity(name + "Reply")
 	return reply
+}
+
+func checkSignature(method string, handler reflect.Type) {
+	if handler.NumIn() != 2 {
+		panic(fmt.Sprintf("the method %s is no RPC handler, because it must take exactly the arguments and the reply", method))
+	} else if handler.In(1).Kind() != reflect.Pointer {
+		panic(fmt.Sprintf("the method %s is no RPC handler, because its reply (%v) is not a pointer", method, handler.In(1)))
+	}
 }
 
 // decodeCall returns the two arguments for a handler.

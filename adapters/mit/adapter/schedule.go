@@ -11,12 +11,12 @@ import (
 	"time"
 )
 
-const (
-	spinsPerCheck = 1000
-	spinPause     = 10 * time.Millisecond
-)
+const spinsPerCheck = 1000
 
 var (
+	undelayed bool // Orrery repeats a failed test in this mode, to see whether the failure needs the delays.
+	spinPause = 10 * time.Millisecond
+
 	spins  int
 	spunAt time.Time
 )
@@ -26,7 +26,7 @@ func sleepUpTo(limit time.Duration) { time.Sleep(time.Duration(random.Int63n(int
 // delay sometimes lets time pass, because yielding alone would not let any message arrive.
 func delay() {
 	switch percent := random.Intn(100); {
-	case calm:
+	case calm || undelayed:
 	case percent < 1:
 		sleepUpTo(40 * time.Millisecond)
 	case percent < 5:
@@ -47,7 +47,7 @@ func growStack(at int) byte {
 
 // BeginGoroutine runs first in each new goroutine.
 func BeginGoroutine() {
-	if random.Intn(4) == 0 && !calm {
+	if random.Intn(4) == 0 && !calm && !undelayed {
 		sleepUpTo(20 * time.Millisecond)
 	}
 }

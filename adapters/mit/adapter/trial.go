@@ -6,6 +6,7 @@ package adapter
 import (
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 )
 
@@ -145,7 +146,7 @@ func (t *trialRun) advice() string {
 
 // report writes the line that observer/cli/programs/routes/mit_raft.c reads.
 func (t *trialRun) report(stage string, written int) {
-	fmt.Fprintf(&stdout, "%s %d/%d %s\n", stage, written, t.parts, t.advice())
+	fmt.Fprintf(&stdout, "%s %d/%d %s\n", stage, written, t.parts, strings.TrimSpace(describeMisuses()+t.advice()))
 }
 
 func (t *trialRun) hasSeenEverything() bool {

@@ -15,7 +15,7 @@ scenarios:
     faults: [none]
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, lost_replies=0.1, moves=0.15, lab_controllers=crashing, strict=false]
   - name: competition
-    summary: Controllers that were cut off return, and two controllers make changes at once.
+    summary: Controllers that were cut off return, several controllers make changes at once, and a group that has left shuts down.
     seeds: 3
     nodes: 10
     duration: 8s

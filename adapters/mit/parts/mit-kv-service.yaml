@@ -45,20 +45,20 @@ scenarios:
     fault_interval: 2s
     settings: [lab_part=replication, lost_replies=0.05, strict=false]
   - name: idle-restart
-    summary: All servers restart after the last request, and the first request to reach the new leader is a Get.
+    summary: All servers restart after the last write, and Gets reach each new leader from its first moment on.
     seeds: 1
     nodes: 4
-    duration: 3500ms
-    recovery: 3s
-    rate: 10
-    concurrency: "6"
+    duration: 8s
+    recovery: 1s
+    rate: 20
+    concurrency: "16"
     key_count: 3
-    latency: 5ms
+    latency: 15ms
     latency_distribution: exponential
     faults: [blackout]
     fault_delay: 1500ms
     fault_interval: 1500ms
-    settings: [lab_part=replication, requests_until_ms=2000, strict=false]
+    settings: [lab_part=replication, writes_until_ms=2000, strict=false]
   - name: crashes
     summary: Five servers crash and restart, and the network splits.
     seeds: 2
@@ -74,3 +74,12 @@ scenarios:
     fault_delay: 1500ms
     fault_interval: 1s
     settings: [lab_part=replication, lost_replies=0.1, strict=false]
+  - name: speed
+    summary: One Clerk's writes must take at most 33 ms on average.
+    seeds: 1
+    nodes: 4
+    duration: 1s
+    recovery: 1s
+    concurrency: "1"
+    faults: [none]
+    settings: [lab_part=replication, lab_test=speed, rate=0, strict=false]

@@ -17,9 +17,9 @@ scenarios:
     fault_interval: 2s
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, lost_replies=0.1, moves=0.1, strict=false]
   - name: idle-groups
-    summary: One group restarts after the last request, and must finish its moves without any help from the Clerks.
-    seeds: 8
-    nodes: 7
+    summary: All groups restart after the last request, and must finish their moves without any help from the Clerks.
+    seeds: 6
+    nodes: 10
     duration: 3600ms
     recovery: 1s
     rate: 6
@@ -27,7 +27,16 @@ scenarios:
     key_count: 10
     latency: 3ms
     latency_distribution: exponential
-    faults: [group-blackout]
+    faults: [blackout]
     fault_delay: 2500ms
     fault_interval: 700ms
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, moves=0.6, requests_until_ms=2500, strict=false]
+  - name: deletion
+    summary: A group must delete the shards that it has given away.
+    seeds: 1
+    nodes: 7
+    duration: 1s
+    recovery: 1s
+    concurrency: "1"
+    faults: [none]
+    settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, lab_test=shard_deletion, rate=0, strict=false]

@@ -29,3 +29,12 @@ scenarios:
     fault_delay: 1500ms
     fault_interval: 1500ms
     settings: [lab_part=replication, lab_shards=true, timeout_ms=30000, lost_replies=0.1, moves=0.1, strict=false]
+  - name: stalled-move
+    summary: While a move waits for a group that is down, 100 Gets for the other shards must finish in 4 s.
+    seeds: 1
+    nodes: 7
+    duration: 1s
+    recovery: 1s
+    concurrency: "1"
+    faults: [none]
+    settings: [lab_part=replication, lab_shards=true, timeout_ms=30000, lab_test=move_progress, rate=0, strict=false]

@@ -46,3 +46,21 @@ scenarios:
     fault_delay: 1500ms
     fault_interval: 1500ms
     settings: [lab_part=compaction, lost_replies=0.1, strict=false]
+  - name: snapshot-size
+    summary: After 400 calls for one key, a snapshot may have at most 500 bytes.
+    seeds: 1
+    nodes: 4
+    duration: 1s
+    recovery: 1s
+    concurrency: "1"
+    faults: [none]
+    settings: [lab_part=compaction, lab_test=snapshot_size, rate=0, strict=false]
+  - name: speed
+    summary: One Clerk's writes must take at most 33 ms on average.
+    seeds: 1
+    nodes: 4
+    duration: 1s
+    recovery: 1s
+    concurrency: "1"
+    faults: [none]
+    settings: [lab_part=compaction, lab_test=speed, rate=0, strict=false]

@@ -84,6 +84,9 @@ func (f *sourceFile) rewrite(s *solution, instrumented bool) (text string, chang
 		if instrumented && s.service != nil {
 			e.watchService(s, node)
 		}
+		if instrumented {
+			e.watchGob(node)
+		}
 		if delayed {
 			e.instrument(s, node)
 		}

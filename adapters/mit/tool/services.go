@@ -54,6 +54,7 @@ func list[T any](values ...T) (all []any) {
 }
 
 func main() {
+	service.HasSpeedTest = %t
 	adapter.RunService(adapter.Lab{Module: %q, NewPersister: func() any { return persister.MakePersister() }}, service)
 }
 %s`
@@ -143,6 +144,7 @@ var service = adapter.Service{Versioned: true, ControllerReplicas: 1, FirstGroup
 			Join: func(group int, servers []string) {
 				if config := sck.Query().Copy(); config.Groups[persister.Tgid(group)] == nil {
 					config.JoinBalance(map[persister.Tgid][]string{persister.Tgid(group): servers})
+					adapter.Proposes(configuration(config.Num, config.Shards[:], config.Groups))
 					sck.ChangeConfigTo(config)
 				}
 			},
@@ -216,6 +218,19 @@ func (s *solution) readService() {
 	}
 }
 
+// hasSpeedTest reads the course's tests if the folder still has them. Otherwise, it goes by the field
+// SnapshotValid, which came with the speed test in 2021.
+func (s *solution) hasSpeedTest() bool {
+	tests := ""
+	for _, file := range listSources(s.raftFolder, true) {
+		tests += readFile(file)
+	}
+	if strings.Contains(tests, "func TestBasic") {
+		return strings.Contains(tests, "func TestSpeed")
+	}
+	return mentions(s.files, "SnapshotValid")
+}
+
 func (s *solution) packageOf(name, word string) string {
 	f := s.declaring(name, word)
 	if f == nil {
@@ -247,5 +262,5 @@ func (s *solution) serviceMain() string {
 		imports += fmt.Sprintf("\tcontroller %q\n", s.importPath(s.controllerFolder()))
 	}
 	return fmt.Sprintf(serviceTemplate, s.adapterPath(), s.packageOf("ClientEnd", ""), s.packageOf("MakePersister", ""),
-		s.importPath(s.raftFolder), imports, s.module+"/", glue)
+		s.importPath(s.raftFolder), imports, s.hasSpeedTest(), s.module+"/", glue)
 }

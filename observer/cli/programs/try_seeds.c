@@ -347,6 +347,9 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     if (code == EXIT_RUN_FAILED && whole.json) {
         put_failure_json(c, &whole, &shrunk.options, &result, recording);
     } else if (code == EXIT_RUN_FAILED) {
+        const char *delays = mit_raft_explain_delays(&shrunk.options, &whole, c->workers->programs);
+        buf_append(&report.leads.source, bytes_str(delays));
+        buf_append(&report.leads.text, bytes_str(delays));
         if (try_brief_applies(result.check, &whole))
             try_brief_print(result.check, buf_bytes(&report.leads.source), &shrunk.options);
         else

@@ -16,6 +16,11 @@ const char *mit_read_text(struct run *r, const struct json *body, const char *ke
  * missing. */
 bool mit_check_replicas(struct run *r);
 
+/* Adds a diagnosis of the adapter to a warning about gob (see check_mit_gob.c). */
+void mit_warn_about_gob(struct run *r, const struct json *body, uint64_t event);
+/* Checks the Clerks' results against the course's model (see check_mit_kv_history.c). */
+void mit_kv_check_history(struct run *r);
+
 /* The functions below are defined in check_mit_kv.c. */
 const char *mit_kv_read_field(struct run *r, struct stored message, const char *key);
 /* Returns one of the texts that the adapter adds to a reply for the sake of explanations. */

@@ -1,6 +1,7 @@
-/* Explains why the calls of a solution's Clerks are not linearizable. The checker's smallest
- * example leaves out a write whose only fault is that it happened twice or despite an error. Every
- * write has a value of its own, so this file looks for the first Get that proves such a mistake. */
+/* Checks that the calls of a solution's Clerks are linearizable, or explains why not. The checker's
+ * smallest example leaves out a write whose only fault is that it happened twice or despite an
+ * error. Every write has a value of its own, so this file looks for the first Get that proves such
+ * a mistake. */
 #include "subjects/workload/check_mit.h"
 
 #include "base/lines.h"
@@ -12,12 +13,12 @@
 
 enum { ENTRIES_SHOWN = 3, VALUE_BYTES_SHOWN = 30, CALLS_SHOWN = 6 };
 
-enum mistake { NO_MISTAKE, APPLIED_TWICE, APPLIED_DESPITE_ERROR, MISSED };
+enum mistake { NO_MISTAKE, APPLIED_TWICE, APPLIED_DESPITE_ERROR, MISSED, MISSED_AFTER_MAYBE };
 
 /* A call of a Clerk, with the value that it wrote or read. Since 2025, a value such as "v3:17"
  * includes its version. */
 struct access {
-    const struct call *call;
+    struct call *call;
     int64_t key;
     char *value;
 };
@@ -30,7 +31,7 @@ struct accesses {
 static struct accesses read_accesses(struct run *r)
 {
     struct accesses list = {must_alloc(r->n_calls, sizeof *list.all), 0};
-    for (const struct call *c = r->calls; c < r->calls + r->n_calls; c++) {
+    for (struct call *c = r->calls; c < r->calls + r->n_calls; c++) {
         arena_clear(&r->arena);
         const int64_t key = mit_kv_read_key(r, c);
         const char *value = mit_kv_read_field(r, c->f == F_READ ? c->reply : c->request,
@@ -39,6 +40,13 @@ static struct accesses read_accesses(struct run *r)
             list.all[list.n++] = (struct access){c, key, must_copy(value)};
     }
     return list;
+}
+
+static void free_accesses(struct accesses *list)
+{
+    for (size_t i = 0; i < list->n; i++)
+        free(list->all[i].value);
+    free(list->all);
 }
 
 static unsigned long version_of(const struct access *a)
@@ -66,6 +74,9 @@ static enum mistake find_mistake(const struct accesses *list, const struct acces
         return APPLIED_TWICE;
     if (call_rejected(c) && strcmp(read->value, write->value) == 0)
         return APPLIED_DESPITE_ERROR;
+    if (c->implied && c->complete_event < read->call->invoke_event &&
+        version_of(read) < version_of(write))
+        return MISSED_AFTER_MAYBE;
     if (!call_ok(c) || c->complete_event > read->call->invoke_event)
         return NO_MISTAKE;
     if (c->f == F_CAS)
@@ -107,6 +118,17 @@ static void explain_entries(struct run *r, struct property *p, const struct acce
     }
 }
 
+/* Returns the entry that a server received just before a snapshot, if the snapshot is older. */
+static const struct reported *find_overtaking_entry(struct run *r, const struct reported *snapshot)
+{
+    const struct reported *entry =
+        reports_find_last(r, 1 << RAFT_APPLIED, snapshot->node, 0, snapshot->event);
+    return entry && entry->index > snapshot->index &&
+                   !run_find_crash(r, snapshot->node, entry->event, snapshot->event)
+               ? entry
+               : NULL;
+}
+
 /* Names the last event that replaced the state of the server that answered the Get. */
 static void explain_restored_state(struct run *r, struct property *p, const struct access *write,
                                    const struct access *read)
@@ -119,10 +141,15 @@ static void explain_restored_state(struct run *r, struct property *p, const stru
     if (crash)
         property_explain(p, "  At %s, %s crashed, and it later restored its state.",
                          phrase_time(crash->ns).text, phrase_node(r, server).text);
-    if (snapshot)
-        property_explain(p, "  At %s, %s received the snapshot of index %" PRId64 " on applyCh.",
-                         phrase_time(snapshot->ns).text, phrase_node(r, server).text,
-                         snapshot->index);
+    if (!snapshot)
+        return;
+    const struct reported *entry = find_overtaking_entry(r, snapshot);
+    char place[64] = "on applyCh";
+    if (entry)
+        (void)snprintf(place, sizeof place, "too late, after index %" PRId64, entry->index);
+    property_explain(p, "  At %s, %s received the snapshot of index %" PRId64 " %s.",
+                     phrase_time(snapshot->ns).text, phrase_node(r, server).text, snapshot->index,
+                     place);
 }
 
 /* --- explanations --- */
@@ -155,6 +182,18 @@ static const char *state_rule_of_error(struct run *r, const struct call *put)
                : "ErrVersion promises that the Put has no effect on any server.";
 }
 
+static void explain_rule_of_maybe(struct run *r, struct property *p, const struct call *put)
+{
+    const char *line = mit_kv_read_detail(r, put, "line");
+    property_explain(p,
+                     "A Put whose version matches must take effect before it returns, so a Clerk "
+                     "must retry until a server has applied or rejected it. The Clerk returned "
+                     "ErrMaybe%s%s %s",
+                     *line ? " at " : "", phrase_text(bytes_str(line)).text,
+                     *mit_kv_read_detail(r, put, "attempts") ? "after these RPCs:"
+                                                             : "without an RPC to a server.");
+}
+
 static struct property *state_rule(struct run *r, enum mistake mistake, const struct access *write,
                                    const struct access *read)
 {
@@ -171,6 +210,11 @@ static struct property *state_rule(struct run *r, enum mistake mistake, const st
         property_explain(
             p, "%s The Clerk returned%s%s after these RPCs:", state_rule_of_error(r, write->call),
             *line ? " at " : "", phrase_text(bytes_str(line)).text);
+    } else if (mistake == MISSED_AFTER_MAYBE) {
+        p = property_fail(r, PROPERTY_LINEARIZABLE,
+                          "%s returned ErrMaybe, but a later Get saw no newer version",
+                          written.text);
+        explain_rule_of_maybe(r, p, write->call);
     } else {
         p = property_fail(r, PROPERTY_LINEARIZABLE, "%s missed %s, which had already returned",
                           phrase_request(r, read->call).text, written.text);
@@ -205,16 +249,25 @@ static void explain_mistake(struct run *r, enum mistake mistake, const struct ac
 static bool explain_first_mistake(struct run *r, const struct accesses *list)
 {
     const struct access *end = list->all + list->n;
-    for (const struct access *read = list->all; read < end; read++)
+    for (const struct access *read = list->all; read < end; read++) {
+        const struct access *maybe = NULL;
         for (const struct access *write = end; read->call->f == F_READ && write-- > list->all;) {
             const enum mistake mistake = write->key == read->key && write->call->f != F_READ
                                              ? find_mistake(list, write, read)
                                              : NO_MISTAKE;
-            if (mistake != NO_MISTAKE) {
+            /* A Get that also misses a successful Put is stale, so ErrMaybe is not to blame. */
+            if (mistake == MISSED_AFTER_MAYBE) {
+                maybe = write;
+            } else if (mistake != NO_MISTAKE) {
                 explain_mistake(r, mistake, write, read);
                 return true;
             }
         }
+        if (maybe) {
+            explain_mistake(r, MISSED_AFTER_MAYBE, maybe, read);
+            return true;
+        }
+    }
     return false;
 }
 
@@ -222,11 +275,13 @@ static void explain_example(struct run *r, const struct judgement *j)
 {
     const struct call *calls[CALLS_SHOWN], *last = NULL;
     size_t n = 0;
+    bool has_maybe = false;
     for (uint32_t i = j->example.n; i-- > 0 && n < CALLS_SHOWN;) {
         const struct call *c = run_call_at(r, j->example.all[i]->invoke_event);
         if (c)
             calls[n++] = c;
-        if (c && (call_ok(c) || call_rejected(c)) &&
+        has_maybe |= c && c->implied;
+        if (c && (call_ok(c) || call_rejected(c) || c->implied) &&
             (!last || c->complete_event > last->complete_event))
             last = c;
     }
@@ -237,8 +292,12 @@ static void explain_example(struct run *r, const struct judgement *j)
     struct property *p =
         property_fail(r, PROPERTY_LINEARIZABLE, "no order of the calls explains the result of %s",
                       phrase_request(r, last).text);
-    property_explain(p, "Each call must take effect exactly once, between its start and its "
-                        "return. These calls contradict each other or the earlier ones:");
+    const bool is_alone = n == 1;
+    property_explain(
+        p, "Each call must take effect exactly once, between its start and its return%s. %s",
+        has_maybe ? ", even if it returns ErrMaybe" : "",
+        is_alone ? "No order of the other calls can lead to this result:"
+                 : "These calls contradict each other or the earlier ones:");
     const uint64_t first = calls[n - 1]->invoke_event;
     while (n-- > 0) {
         const struct call *c = calls[n];
@@ -251,17 +310,66 @@ static void explain_example(struct run *r, const struct judgement *j)
                          phrase_time(c->complete_ns).text, phrase_request(r, c).text, result.text);
         property_cite_event(p, c->complete_event);
     }
-    property_explain(p, "The last of them to return sent these RPCs:");
+    property_explain(p,
+                     "%s sent these RPCs:", is_alone ? "That call" : "The last of them to return");
     mit_kv_explain_attempts(r, p, last);
     mit_kv_explain_moves(r, p, mit_kv_read_key(r, last), first, last->complete_event);
 }
 
 void mit_kv_explain_history(struct run *r, const struct judgement *j)
 {
-    const struct accesses list = read_accesses(r);
+    struct accesses list = read_accesses(r);
     if (!explain_first_mistake(r, &list))
         explain_example(r, j);
-    for (size_t i = 0; i < list.n; i++)
-        free(list.all[i].value);
-    free(list.all);
+    free_accesses(&list);
+}
+
+/* --- the course's model (models1/kv.go) --- */
+
+/* In the model, a Put that returns ErrMaybe happens during its call like any other, and takes
+ * effect if its version matches. Only one Put can create each version. If no result shows which one
+ * did, the first candidate is the safe choice, because it can take effect whenever another one
+ * could. */
+static bool created_its_version(const struct accesses *list, const struct access *put)
+{
+    const struct access *first = NULL;
+    for (const struct access *a = list->all; a < list->all + list->n; a++) {
+        if (a->key != put->key || call_rejected(a->call) || version_of(a) != version_of(put))
+            continue;
+        if (call_ok(a->call))
+            return strcmp(a->value, put->value) == 0;
+        first = first ? first : a;
+    }
+    return first == put;
+}
+
+static void report_refused_creation(struct run *r, const struct call *put)
+{
+    arena_clear(&r->arena);
+    struct property *p = property_fail(r, PROPERTY_LINEARIZABLE, "%s returned ErrNoKey",
+                                       phrase_request(r, put).text);
+    property_explain(p, "A Put with version 0 must create its key, or return ErrVersion if the key "
+                        "exists. The Clerk sent these RPCs:");
+    mit_kv_explain_attempts(r, p, put);
+    property_cite_event(p, put->complete_event);
+}
+
+void mit_kv_check_history(struct run *r)
+{
+    struct accesses list = read_accesses(r);
+    const struct call *refused = NULL;
+    for (const struct access *a = list.all; a < list.all + list.n; a++) {
+        struct call *c = a->call;
+        if (c->f != F_CAS || c->failure != WORKLOAD__FAILURE__ERROR_REPLY)
+            continue;
+        if (!call_rejected(c))
+            c->implied = created_its_version(&list, a) ? IMPLIED_SUCCESS : IMPLIED_REJECTION;
+        else if (c->error_code == CODE_NO_KEY && version_of(a) == 1 && !refused)
+            refused = c;
+    }
+    free_accesses(&list);
+    if (refused)
+        report_refused_creation(r, refused);
+    else
+        (void)check_registers(r, PROPERTY_LINEARIZABLE);
 }

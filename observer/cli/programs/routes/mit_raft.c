@@ -87,8 +87,9 @@ static char **prepare(const char *const *argv, bool simulated, char *why, size_t
 }
 
 /* Reads the adapter's reports, such as "final 2/4 ADVICE" for two written parts of four. Each one
- * replaces the previous one. A key/value lab first writes a line such as "service 2 true", with its
- * first part and whether Put takes a version. Returns true at the last report. */
+ * replaces the previous one. A key/value lab first writes a line such as "service 2 versions=true
+ * speed=true", with its first part and the traits of its edition. Returns true at the last report.
+ */
 static bool read_progress(struct bytes lines, struct mit_raft_progress *progress)
 {
     enum { WRITTEN_AT = 6, IN_EDITION_AT = 8, ADVICE_AT = 10 };
@@ -96,7 +97,8 @@ static bool read_progress(struct bytes lines, struct mit_raft_progress *progress
     for (struct bytes line; lines_next(&lines, &line);) {
         if (line_starts_with(line, "service ") && line.len > first_part_at) {
             progress->first_part = (size_t)(line.base[first_part_at] - '0');
-            progress->has_versions = line_contains(line, "true");
+            progress->has_versions = line_contains(line, "versions=true");
+            progress->has_speed_test = line_contains(line, "speed=true");
         }
         const bool is_final = line_starts_with(line, "final ");
         if ((!is_final && !line_starts_with(line, "early ")) || line.len < ADVICE_AT ||

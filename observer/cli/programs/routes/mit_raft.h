@@ -13,8 +13,9 @@ const struct try_adapter *mit_raft_find_adapter(const char *folder);
 /* The numbers are indexes into try_adapter.parts, at which the parts begin or end. */
 struct mit_raft_progress {
     size_t first_part, parts_written, parts_in_edition;
-    bool has_versions; /* Put takes a version, as it has since 2025. */
-    char advice[400];  /* Names a line that makes tests slow, or is empty. */
+    bool has_versions;   /* Put takes a version, as it has since 2025. */
+    bool has_speed_test; /* The course has timed kvraft since 2021. */
+    char advice[800];    /* Names misuses of gob and a line that makes tests slow, or is empty. */
 };
 
 /* Builds the solution and watches a trial run of it (see adapters/mit/adapter/trial.go).

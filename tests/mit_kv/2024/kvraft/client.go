@@ -2,8 +2,10 @@ package kvraft
 
 import (
 	"math/rand"
+	"time"
 
 	"course/labrpc"
+	"course/rsm"
 )
 
 type Clerk struct {
@@ -17,6 +19,9 @@ func MakeClerk(servers []*labrpc.ClientEnd) *Clerk {
 }
 
 func (ck *Clerk) do(kind, key, value string) string {
+	if rsm.Has("bug-sleeps") {
+		time.Sleep(100 * time.Millisecond)
+	}
 	for ck.seq++; ; ck.leader = (ck.leader + 1) % len(ck.servers) {
 		var reply Reply
 		if ck.servers[ck.leader].Call("KVServer.Do", &Args{kind, key, value, ck.id, ck.seq}, &reply) && reply.OK {

@@ -24,10 +24,14 @@ type Reply struct {
 type store struct {
 	Values map[string]string
 	Done   map[int64]int64
+	Seen   []int64
 }
 
 func (s *store) Apply(request interface{}) interface{} {
 	args := request.(Args)
+	if rsm.Has("bug-keeps-requests") {
+		s.Seen = append(s.Seen, args.Seq)
+	}
 	if args.Kind != "Get" && args.Seq > s.Done[args.Clerk] {
 		if s.Done[args.Clerk] = args.Seq; args.Kind == "Put" {
 			s.Values[args.Key] = ""
@@ -48,7 +52,7 @@ func (s *store) Snapshot() []byte {
 }
 
 func (s *store) Restore(data []byte) {
-	*s = store{map[string]string{}, map[int64]int64{}}
+	*s = store{Values: map[string]string{}, Done: map[int64]int64{}}
 	gob.NewDecoder(bytes.NewReader(data)).Decode(s)
 }
 

@@ -55,7 +55,7 @@ type state struct {
 	Owned    map[int]Shard
 	Awaited  map[int][]string // The previous owner's servers for each missing shard.
 	Outgoing map[Move]Shard
-	requests int
+	Requests int
 }
 
 func key2shard(key string) int { return int(key[0]) % shardctrler.NShards }
@@ -92,7 +92,7 @@ func (s *state) Apply(request interface{}) interface{} {
 	case Move:
 		delete(s.Outgoing, r)
 	case Args:
-		s.requests++
+		s.Requests++
 		shard, owned := s.Owned[key2shard(r.Key)]
 		if owned && r.Kind != "Get" && r.Seq > shard.Done[r.Clerk] {
 			if shard.Done[r.Clerk] = r.Seq; r.Kind == "Put" {
@@ -112,8 +112,10 @@ func (s *state) Snapshot() []byte {
 }
 
 func (s *state) Restore(data []byte) {
-	*s = state{Group: s.Group, Owned: map[int]Shard{}, Awaited: map[int][]string{}, Outgoing: map[Move]Shard{}}
+	group := s.Group
+	*s = state{Owned: map[int]Shard{}, Awaited: map[int][]string{}, Outgoing: map[Move]Shard{}}
 	gob.NewDecoder(bytes.NewReader(data)).Decode(s)
+	s.Group = group
 	for number, shard := range s.Owned {
 		s.Owned[number] = shard.clone()
 	}
@@ -131,7 +133,7 @@ func (kv *ShardKV) awaitOtherCommands() {
 	count := func() int {
 		kv.rsm.Lock()
 		defer kv.rsm.Unlock()
-		return kv.state.requests
+		return kv.state.Requests
 	}
 	for before := count(); count() < before+lostEntries; {
 		time.Sleep(100 * time.Millisecond)

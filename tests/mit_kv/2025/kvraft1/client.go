@@ -58,7 +58,7 @@ func (ck *Clerk) do(args Args) Reply {
 	for unsure := false; ; ck.leader = (ck.leader + 1) % len(ck.servers) {
 		var reply Reply
 		answered := ck.clnt.Call(ck.servers[ck.leader], "KVServer.Do", &args, &reply)
-		if reply.Err == "ErrVersion" && unsure {
+		if reply.Err == "ErrVersion" && unsure || args.IsPut && !answered && rsm.Has("bug-gives-up") {
 			return Reply{Err: "ErrMaybe"}
 		} else if reply.Err != "" {
 			return reply
@@ -73,5 +73,12 @@ func (ck *Clerk) Get(key string) (string, rpc.Tversion, rpc.Err) {
 }
 
 func (ck *Clerk) Put(key, value string, version rpc.Tversion) rpc.Err {
-	return ck.do(Args{IsPut: true, Key: key, Value: value, Version: version}).Err // returned
+	if rsm.Has("bug-sends-no-put") {
+		return "ErrMaybe" // unsent
+	}
+	err := ck.do(Args{IsPut: true, Key: key, Value: value, Version: version}).Err
+	if rsm.Has("bug-always-maybe") {
+		err = "ErrMaybe"
+	}
+	return err // returned
 }

@@ -1,6 +1,8 @@
 // Package rpc has the requests and the versioned store that all services since 2025 share.
 package rpc
 
+import "course/rsm"
+
 type (
 	Err      string
 	Tversion uint64
@@ -24,6 +26,8 @@ type Store map[string]Reply
 func (s Store) Apply(args Args) Reply {
 	old, exists := s[args.Key]
 	switch {
+	case !exists && rsm.Has("bug-creates-no-key"):
+		return Reply{Err: "ErrNoKey"}
 	case args.IsPut && args.Version == old.Version:
 		s[args.Key] = Reply{args.Value, old.Version + 1, "OK"}
 		return Reply{Err: "OK"}

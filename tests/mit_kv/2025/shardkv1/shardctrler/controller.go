@@ -28,12 +28,14 @@ func (sck *ShardCtrler) write(key string, config *shardcfg.ShardConfig) {
 	kvsrv.Do(sck.clnt, rpc.Args{IsPut: true, Key: key, Value: string(text), Version: rpc.Tversion(config.Num - 1)})
 }
 
+// send gives up once another controller has finished the change, because the group may have left.
 func (sck *ShardCtrler) send(servers []string, request shardgrp.Request) rpc.Store {
-	for ; ; time.Sleep(50 * time.Millisecond) {
+	for ; sck.Query().Num < request.Num || rsm.Has("bug-never-gives-up"); time.Sleep(50 * time.Millisecond) {
 		if response, _ := shardgrp.Send(sck.clnt, servers, request); response.Err != "" {
 			return response.Data
 		}
 	}
+	return nil
 }
 
 func (sck *ShardCtrler) finishChange() {

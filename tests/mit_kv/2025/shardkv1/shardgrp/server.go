@@ -41,11 +41,20 @@ func clone(data rpc.Store) rpc.Store {
 	return copied
 }
 
+func (all *shards) isMoving() bool {
+	for _, s := range all {
+		if !s.Served && s.Data != nil {
+			return true
+		}
+	}
+	return false
+}
+
 func (all *shards) Apply(request interface{}) interface{} {
 	r := request.(Request)
 	s, done := &all[r.Shard], rpc.Reply{Err: "OK"}
 	switch {
-	case r.Step == "" && !s.Served:
+	case r.Step == "" && (!s.Served || rsm.Has("bug-pauses-all-shards") && all.isMoving()):
 		return Response{Reply: rpc.Reply{Err: "ErrWrongGroup"}}
 	case r.Step == "":
 		s.Data = clone(s.Data)
@@ -55,7 +64,7 @@ func (all *shards) Apply(request interface{}) interface{} {
 	case r.Step == "Freeze" && r.Num >= s.Num:
 		s.Num, s.Served = r.Num, false
 		return Response{done, s.Data}
-	case r.Step == "Delete" && r.Num == s.Num:
+	case r.Step == "Delete" && r.Num == s.Num && !rsm.Has("bug-keeps-shards"):
 		s.Data = nil
 	}
 	return Response{Reply: done}
