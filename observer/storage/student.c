@@ -187,6 +187,18 @@ void student_drop_classmates(Orrery__Notebook *notebook, const Orrery__Notebook 
     free(list.all);
 }
 
+void student_merge(Orrery__Notebook *notebook, const Orrery__Notebook *other)
+{
+    notebook_merge(notebook, other);
+    const char *student = student_of(other);
+    size_t i = *student && strcmp(student, student_of(notebook)) != 0 ? other->n_attempts : 0;
+    /* The merge skips known entries, so the last name that it added may be an outdated one. */
+    while (i > 0 && !is_rename(other->attempts[i - 1]))
+        i--;
+    if (i > 0)
+        notebook_keep_copy(notebook, other->attempts[i - 1]);
+}
+
 static bool write_name(const char *path, const char *student, bool claims, char *why,
                        size_t why_size)
 {

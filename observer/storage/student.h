@@ -33,6 +33,8 @@ void student_drop_others(Orrery__Notebook *notebook);
  * Appends the other names to `dropped`. The two notebooks may be the same. */
 void student_drop_classmates(Orrery__Notebook *notebook, const Orrery__Notebook *own,
                              struct buf *dropped);
+/* Like notebook_merge(). Afterward, the current student is that of `other`, if it has a name. */
+void student_merge(Orrery__Notebook *notebook, const Orrery__Notebook *other);
 
 /* The functions below write to the notebook file. On failure, they return false and set
  * `why`. */

@@ -369,28 +369,6 @@ static bool is_notebook(struct bytes start)
 static const struct file_kind notebook_kind = {"a notebook", .matches = is_notebook,
                                                .access = OUTPUT_PRIVATE};
 
-/* Returns the text of a file with both notebooks' entries. The current notebook comes last, because
- * the last name in a file is its student's. */
-static char *merged_text(const Orrery__Notebook *saved, const Orrery__Notebook *book)
-{
-    Orrery__Notebook *all = notebook_read("");
-    notebook_merge(all, book);
-    notebook_merge(all, saved);
-    Orrery__Notebook only_saved = *all;
-    only_saved.entries += book->n_entries;
-    only_saved.n_entries -= book->n_entries;
-    only_saved.attempts += book->n_attempts;
-    only_saved.n_attempts -= book->n_attempts;
-    struct buf text = {0};
-    char *first = notebook_text(&only_saved), *second = notebook_text(book);
-    buf_append(&text, bytes_str(first));
-    buf_append(&text, bytes_of(second, strlen(second) + 1));
-    free(first);
-    free(second);
-    orrery__notebook__free_unpacked(all, NULL);
-    return (char *)text.base;
-}
-
 /* Merges the notebook with the student's own work in `old`, the contents of the --save file. If the
  * file has anything else, a copy of it is kept under another name. */
 static int write_notebook_file(const Orrery__Notebook *book, struct bytes old)
@@ -402,7 +380,8 @@ static int write_notebook_file(const Orrery__Notebook *book, struct bytes old)
     bool is_foreign = *student_of(book) && *owner && !student_is_known_as(book, owner);
     student_drop_classmates(there, book, &others);
     bool keeps_copy = others.len > 0 || there->damaged;
-    char *text = is_foreign ? notebook_text(book) : merged_text(there, book);
+    student_merge(there, book);
+    char *text = notebook_text(is_foreign ? book : there);
     name_earlier_file(earlier, sizeof earlier);
     bool copied = keeps_copy && output_write(earlier, &notebook_kind, old, why, sizeof why);
     bool saved = copied == keeps_copy &&
