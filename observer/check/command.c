@@ -21,7 +21,8 @@
 
 static const char usage[] =
     "usage: orrery check FILE... [--consistency NAME] [--model NAME] [--first VALUE]\n"
-    "                            [--total N] [--no-overdraft] [--seconds N] [--json]\n"
+    "                            [--total N] [--no-overdraft | --allow-overdraft]\n"
+    "                            [--seconds N] [--json]\n"
     "\n"
     "Checks a recording against the guarantees of its protocols, or checks a client history\n"
     "from Jepsen, Knossos, Elle or Maelstrom (history.edn, history.txt, jepsen.log, JSON).\n"
@@ -43,6 +44,7 @@ static const char usage[] =
     "  --first VALUE       Initial value of every register, such as 0, nil or unknown.\n"
     "  --total N           Expected total balance in the bank workload.\n"
     "  --no-overdraft      Treat a negative bank balance as a violation.\n"
+    "  --allow-overdraft   Accept negative bank balances.\n"
     "  --seconds N         Time limit, in seconds, for each consistency check (default: 60).\n"
     "  --json              Print the results as JSON, one line for each file.\n"
     "\n"
@@ -396,6 +398,11 @@ static int refuse_consistency(const struct asked *a, const struct history *h)
     return fail(a->path, why);
 }
 
+static bool has_bank_options(const struct asked *a)
+{
+    return a->bank.has_total || a->bank.no_overdraft || a->bank.allow_overdraft;
+}
+
 static int check_told(struct asked *a, struct bytes file)
 {
     struct history h;
@@ -408,8 +415,8 @@ static int check_told(struct asked *a, struct bytes file)
         code = fail(a->path, why);
     } else if (a->first && !history_set_initial_value(&h, a->first)) {
         code = fail("", "--first takes one value: a number, a quoted string, nil or unknown");
-    } else if (!h.bank && (a->bank.has_total || a->bank.no_overdraft)) {
-        code = fail(a->path, "--total and --no-overdraft only apply to a bank history");
+    } else if (!h.bank && has_bank_options(a)) {
+        code = fail(a->path, "--total and the overdraft options only apply to a bank history");
     } else if (a->chosen && !consistency_fits(&h, &a->consistency)) {
         code = refuse_consistency(a, &h);
     } else {
@@ -504,9 +511,9 @@ static int check_file(struct asked *a)
     else if (error)
         code = fail(a->path, strerror(error));
     else if (is_recording(buf_bytes(&file)))
-        code = a->model || a->first || a->bank.has_total || a->bank.no_overdraft
+        code = a->model || a->first || has_bank_options(a)
                    ? fail(a->path, "this is a recording, but --model, --first, --total and "
-                                   "--no-overdraft only apply to history files")
+                                   "the overdraft options only apply to history files")
                    : check_recording(a);
     else if (file.len > HISTORY_FILE_MAX)
         code = fail(a->path, "the file exceeds the limit of 1 GiB for a history");
@@ -568,6 +575,8 @@ static void parse_words(struct asked *a, int argc, char **argv, char *why, size_
             a->json = true;
         } else if (strcmp(word, "--no-overdraft") == 0) {
             a->bank.no_overdraft = true;
+        } else if (strcmp(word, "--allow-overdraft") == 0) {
+            a->bank.allow_overdraft = true;
         } else if (word[0] != '-' && !a->path) {
             a->path = word;
         } else if (!takes_value(word)) {
@@ -580,6 +589,8 @@ static void parse_words(struct asked *a, int argc, char **argv, char *why, size_
                 (void)snprintf(why, size, "%s needs %s, not '%.80s'", word, wanted, argv[i]);
         }
     }
+    if (!*why && a->bank.no_overdraft && a->bank.allow_overdraft)
+        (void)snprintf(why, size, "use either --no-overdraft or --allow-overdraft, but not both");
     if (!*why && !a->path)
         (void)snprintf(why, size, "check needs a recording or a history file");
 }

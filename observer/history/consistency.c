@@ -303,23 +303,60 @@ static void judge_operations(struct history *h, enum consistency c, const struct
 
 /* --- what a verdict rests on --- */
 
-static bool fails_if_empty(struct history *h, enum consistency c, const struct patience *patience)
+static bool guesses_initial_value(const struct history *h)
+{
+    if (!h->typed || h->initial != VALUE_ANY || h->initial_given || !h->first)
+        return false;
+    for (uint32_t key = 1; key < h->keys.n; key++)
+        if (h->first[key] != VALUE_ABSENT)
+            return true;
+    return false;
+}
+
+static void judge_from_empty(struct history *h, enum consistency c, const struct patience *patience,
+                             struct judgement *j)
 {
     uint32_t *guessed = h->first;
-    bool any = false;
-    for (uint32_t key = 1; guessed && key < h->keys.n; key++)
-        any |= guessed[key] != VALUE_ABSENT;
-    if (!any || !h->typed || h->initial != VALUE_ANY)
-        return false;
-    struct judgement j = {0};
     h->initial = VALUE_ABSENT;
     h->first = NULL;
-    judge_operations(h, c, patience, &j);
+    judge_operations(h, c, patience, j);
     h->initial = VALUE_ANY;
     h->first = guessed;
-    bool fails = j.verdict == VERDICT_REFUTED;
-    judgement_free(&j);
-    return fails;
+}
+
+/* The first search makes the most lenient guesses, so that a failure is certain. A pass counts only
+ * if the history also passes when registers start empty and a read of nil found them empty. */
+static void confirm_without_guesses(struct history *h, enum consistency c,
+                                    const struct patience *patience, struct judgement *j)
+{
+    const bool guesses_initial = guesses_initial_value(h);
+    if (!guesses_initial && !h->unread)
+        return;
+    if (h->unordered) {
+        judgement_set_verdict(j, VERDICT_UNKNOWN,
+                              "%s returned nil, and a lost element would look the same; report an "
+                              "empty queue as :fail",
+                              counted(h->unread, "dequeue").text);
+        return;
+    }
+    struct judgement strict = {.judged = j->judged};
+    const bool ignores_nil = h->unread > 0;
+    history_count_nil_reads(h, true);
+    (guesses_initial ? judge_from_empty : judge_operations)(h, c, patience, &strict);
+    if (ignores_nil)
+        history_count_nil_reads(h, false);
+    if (strict.verdict == VERDICT_REFUTED) {
+        judgement_set_verdict(j, VERDICT_UNKNOWN, "the history passes only if %s%s%s; %s",
+                              guesses_initial ? "a register did not start empty" : "",
+                              guesses_initial && ignores_nil ? " or " : "",
+                              ignores_nil ? "reads of nil are ignored" : "",
+                              guesses_initial ? "give the initial value with --first, such as "
+                                                "--first nil or --first unknown"
+                                              : "if nil means an empty register, use --first nil");
+    } else if (strict.verdict == VERDICT_UNKNOWN) {
+        judgement_set_verdict(j, VERDICT_UNKNOWN, "%s", strict.sentence);
+    }
+    judgement_free(&strict);
 }
 
 static void note_unchecked_keys(const struct history *h, struct judgement *j)
@@ -371,12 +408,9 @@ void consistency_judge(struct history *h, enum consistency c, const struct patie
         if (c == CONSISTENCY_AVAILABLE)
             return;
         unwritten_add_assumptions(h, c != CONSISTENCY_LINEARIZABLE, into);
+        if (into->verdict == VERDICT_PROVEN)
+            confirm_without_guesses(h, c, patience, into);
         if (c > CONSISTENCY_SEQUENTIAL && c != CONSISTENCY_SERIALIZABLE)
             note_unchecked_keys(h, into);
-        if (into->verdict == VERDICT_PROVEN && fails_if_empty(h, c, patience)) {
-            size_t used = strlen(into->sentence);
-            (void)snprintf(into->sentence + used, sizeof into->sentence - used,
-                           ", but the check fails if registers start empty (--first nil)");
-        }
     }
 }

@@ -79,6 +79,20 @@ uint32_t history_first_state(const struct history *h, uint32_t key)
     return h->going ? datatype_going(first) : first;
 }
 
+void history_count_nil_reads(struct history *h, bool counts)
+{
+    h->unread = 0;
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        struct operation *o = h->operations.all[i];
+        for (struct action *a = o->actions; o->fate == FATE_OK && a < o->actions + o->n; a++) {
+            if (a->kind != ACTION_READ || a->value != VALUE_ABSENT)
+                continue;
+            a->told = counts;
+            h->unread += !counts;
+        }
+    }
+}
+
 uint32_t history_succeeded(const struct history *h)
 {
     uint32_t n = 0;

@@ -32,7 +32,7 @@ struct logged {
 struct bank_rules {
     bool has_total;
     int64_t total;
-    bool no_overdraft;
+    bool no_overdraft, allow_overdraft;
 };
 
 struct history {
@@ -53,9 +53,10 @@ struct history {
     uint32_t cut;     /* The line at which the file ends in mid-operation; 0: it is complete. */
     /* Says how a file's times contradict the order of its lines. It is empty if they agree. */
     char order_note[320];
-    bool unasked;     /* Some operations have a completion but no invocation. */
-    bool empty_start; /* Keys are assumed to start empty because of the file's format. */
-    uint32_t unread;  /* So many reads told nothing. */
+    bool unasked;       /* Some operations have a completion but no invocation. */
+    bool empty_start;   /* Keys are assumed to start empty because of the file's format. */
+    bool initial_given; /* The user has stated `initial`, so it is no guess. */
+    uint32_t unread;    /* So many reads told nothing. */
     bool typed; /* Words of keys and values are EDN: a string begins with ", a keyword with :. */
     /* Its queue is checked as a separate queue for each value, so the keys are not names. */
     bool unordered;
@@ -77,6 +78,9 @@ void history_init(struct history *h, bool brief);
 void history_free(struct history *h);
 uint32_t history_first(const struct history *h, uint32_t key);       /* Its value before it all. */
 uint32_t history_first_state(const struct history *h, uint32_t key); /* The same of a datatype. */
+
+/* Chooses whether a read of nil found its register empty, or has no result, as in Knossos. */
+void history_count_nil_reads(struct history *h, bool counts);
 
 uint32_t history_succeeded(const struct history *h); /* How many operations were acknowledged. */
 /* By operation: the latest one of its client that was acknowledged before it was invoked, or

@@ -154,6 +154,7 @@ enum expectation {
     UNTESTED,
     HOLDS_OR_UNTESTED,
     UNDECIDABLE, /* The history lacks the evidence, however long one searches. */
+    NO_PASS_OR_FAILURE,
     ANY_VERDICT,
 };
 
@@ -161,13 +162,14 @@ enum expectation {
 static void compare(struct trial_run *t, struct history *h, enum consistency c,
                     enum expectation expected)
 {
-    static const unsigned allowed[] = {[HOLDS] = 1U << VERDICT_PROVEN,
-                                       [VIOLATED] = 1U << VERDICT_REFUTED,
-                                       [UNTESTED] = 1U << VERDICT_NOTHING,
-                                       [HOLDS_OR_UNTESTED] =
-                                           1U << VERDICT_PROVEN | 1U << VERDICT_NOTHING,
-                                       [UNDECIDABLE] = 1U << VERDICT_UNKNOWN,
-                                       [ANY_VERDICT] = ~0U};
+    static const unsigned allowed[] = {
+        [HOLDS] = 1U << VERDICT_PROVEN,
+        [VIOLATED] = 1U << VERDICT_REFUTED,
+        [UNTESTED] = 1U << VERDICT_NOTHING,
+        [HOLDS_OR_UNTESTED] = 1U << VERDICT_PROVEN | 1U << VERDICT_NOTHING,
+        [UNDECIDABLE] = 1U << VERDICT_UNKNOWN,
+        [NO_PASS_OR_FAILURE] = 1U << VERDICT_UNKNOWN | 1U << VERDICT_NOTHING,
+        [ANY_VERDICT] = ~0U};
     const struct patience unlimited = {0};
     struct judgement j;
     consistency_judge(h, c, &unlimited, &j);

@@ -21,7 +21,8 @@ struct object {
 struct op_story {
     struct plan plan;
     enum history_model model;
-    bool tuples; /* Registers are named as in Maelstrom: [key value]. */
+    bool tuples;       /* Registers are named as in Maelstrom: [key value]. */
+    bool nil_is_empty; /* A read of nil found its register empty, instead of having no result. */
     int initial;
     struct op ops[CALLS_MAX];
 };
@@ -81,11 +82,11 @@ static int64_t apply(const struct op_story *s, const struct op *o, int64_t *stat
     }
 }
 
-/* As in Knossos, a register that reads as nil may hold anything. So may an unordered queue. */
+/* As in Knossos, nil may stand for a missing result of a register or an unordered queue. */
 static bool has_result(const struct op_story *s, int who)
 {
     const struct op *o = &s->ops[who];
-    bool vague = (o->verb == READ && has_registers(s)) ||
+    bool vague = (o->verb == READ && has_registers(s) && !s->nil_is_empty) ||
                  (o->verb == DEQUEUE && s->model == MODEL_UNORDERED_QUEUE);
     return s->plan.calls[who].outcome == OK && (o->result != 0 || !vague);
 }
@@ -350,14 +351,43 @@ static enum expectation holds_if(bool holds)
     return holds ? HOLDS : VIOLATED;
 }
 
-static void compare_register_guarantees(struct trial_run *t, const struct op_story *s,
-                                        struct history *h)
+static enum expectation expect_guarantee(const struct op_story *s, enum consistency c)
 {
-    compare(t, h, CONSISTENCY_REGULAR, is_regular(s) ? HOLDS_OR_UNTESTED : VIOLATED);
-    compare(t, h, CONSISTENCY_CONVERGED, has_converged(s) ? HOLDS_OR_UNTESTED : VIOLATED);
-    for (enum consistency c = CONSISTENCY_READ_YOUR_WRITES; c <= CONSISTENCY_WRITES_FOLLOW_READS;
-         c++)
-        compare(t, h, c, expect_session(s, c));
+    switch (c) {
+    case CONSISTENCY_LINEARIZABLE:
+        return holds_if(has_order_from(s, REAL_TIME_PRECEDES, s->initial));
+    case CONSISTENCY_SEQUENTIAL:
+        return holds_if(has_order_from(s, PROCESS_PRECEDES, s->initial));
+    case CONSISTENCY_SERIALIZABLE:
+        return holds_if(has_order_from(s, NOTHING_PRECEDES, s->initial));
+    case CONSISTENCY_REGULAR:
+        return is_regular(s) ? HOLDS_OR_UNTESTED : VIOLATED;
+    case CONSISTENCY_CONVERGED:
+        return has_converged(s) ? HOLDS_OR_UNTESTED : VIOLATED;
+    default:
+        return expect_session(s, c);
+    }
+}
+
+/* A history fails if no guess explains it, and passes if it needs no guess. */
+static enum expectation expect_verdict(const struct op_story *s, enum consistency c, bool guessed)
+{
+    struct op_story lenient = *s, strict = *s;
+    enum expectation best = expect_guarantee(s, c);
+    for (lenient.initial = 0; guessed && best == VIOLATED && lenient.initial <= CALLS_MAX + 1;
+         lenient.initial++)
+        best = expect_guarantee(&lenient, c);
+    if (best == VIOLATED)
+        return VIOLATED;
+    strict.nil_is_empty = true;
+    strict.initial = guessed ? 0 : s->initial;
+    enum expectation worst = expect_guarantee(&strict, c);
+    bool has_unchecked_result = false;
+    for (int who = 0; who < s->plan.n; who++)
+        has_unchecked_result |= s->plan.calls[who].outcome == OK && !has_result(&strict, who);
+    if (worst == VIOLATED || has_unchecked_result)
+        return best == HOLDS ? UNDECIDABLE : best == ANY_VERDICT ? ANY_VERDICT : NO_PASS_OR_FAILURE;
+    return worst == ANY_VERDICT ? ANY_VERDICT : best;
 }
 
 static void try_operations(struct trial_run *t)
@@ -372,6 +402,7 @@ static void try_operations(struct trial_run *t)
     s.initial = has_registers(&s) && chance(t, 0.4);
     bool guessed = has_registers(&s) && !s.tuples && chance(t, 0.4), tested = false;
     t->first = guessed ? NULL : s.initial ? "1" : has_registers(&s) && !s.tuples ? "nil" : NULL;
+    s.nil_is_empty = t->first && !s.initial;
     draw_plan(t, &s.plan, 2 + below(t, CALLS_MAX - 1));
     delay_timeouts(t, &s.plan);
     draw_ops(t, &s);
@@ -379,19 +410,17 @@ static void try_operations(struct trial_run *t)
     read_history(t, s.model == MODEL_UNORDERED_QUEUE ? s.model : MODEL_UNKNOWN, &h);
     for (int who = 0; who < s.plan.n; who++)
         tested = tested || has_result(&s, who);
-    bool linearizable = has_order_from(&s, REAL_TIME_PRECEDES, s.initial);
-    for (int initial = 0; guessed && initial <= CALLS_MAX + 1; initial++)
-        linearizable = linearizable || has_order_from(&s, REAL_TIME_PRECEDES, initial);
-    compare(t, &h, CONSISTENCY_LINEARIZABLE, tested ? holds_if(linearizable) : UNTESTED);
+    compare(t, &h, CONSISTENCY_LINEARIZABLE,
+            tested ? expect_verdict(&s, CONSISTENCY_LINEARIZABLE, guessed) : UNTESTED);
     compare(t, &h, CONSISTENCY_AVAILABLE, is_available(&s) ? HOLDS_OR_UNTESTED : VIOLATED);
-    if (tested && !guessed) {
-        compare(t, &h, CONSISTENCY_SEQUENTIAL,
-                holds_if(has_order_from(&s, PROCESS_PRECEDES, s.initial)));
-        compare(t, &h, CONSISTENCY_SERIALIZABLE,
-                holds_if(has_order_from(&s, NOTHING_PRECEDES, s.initial)));
-    }
-    if (tested && !guessed && has_registers(&s))
-        compare_register_guarantees(t, &s, &h);
+    static const enum consistency weaker[] = {
+        CONSISTENCY_SEQUENTIAL,       CONSISTENCY_SERIALIZABLE,       CONSISTENCY_REGULAR,
+        CONSISTENCY_CONVERGED,        CONSISTENCY_READ_YOUR_WRITES,   CONSISTENCY_MONOTONIC_READS,
+        CONSISTENCY_MONOTONIC_WRITES, CONSISTENCY_WRITES_FOLLOW_READS};
+    /* Only the first two models apply to every data type. */
+    size_t n = has_registers(&s) ? sizeof weaker / sizeof weaker[0] : 2;
+    for (size_t i = 0; i < n && tested && !guessed; i++)
+        compare(t, &h, weaker[i], expect_verdict(&s, weaker[i], false));
     history_free(&h);
 }
 

@@ -55,8 +55,10 @@ static void try_bank(struct trial_run *t)
 {
     struct bank_story s = {0};
     struct history h;
-    const struct bank_rules rules = {chance(t, 0.5), BANK_TOTAL, chance(t, 0.5)};
-    bool tested = false, broken = false, skewed = false;
+    struct bank_rules rules = {.has_total = chance(t, 0.5), .total = BANK_TOTAL};
+    rules.no_overdraft = chance(t, 0.5);
+    rules.allow_overdraft = !rules.no_overdraft && chance(t, 0.5);
+    bool tested = false, broken = false, skewed = false, undecided = false;
     draw_bank(t, &s);
     for (int a = 0; a < s.plan.n; a++) {
         if (s.amount[a] || s.plan.calls[a].outcome != OK)
@@ -64,6 +66,7 @@ static void try_bank(struct trial_run *t)
         tested = true;
         broken |= s.accounts[a] == 0 || (s.accounts[a] == 2 && s.balances[a][1] == NIL_BALANCE) ||
                   (rules.no_overdraft && s.balances[a][0] < 0);
+        undecided |= !rules.allow_overdraft && s.balances[a][0] < 0;
         skewed |= rules.has_total && bank_total(&s, a) != BANK_TOTAL;
         for (int b = 0; b < a; b++)
             skewed |= !s.amount[b] && s.plan.calls[b].outcome == OK &&
@@ -72,7 +75,10 @@ static void try_bank(struct trial_run *t)
     write_history(t, &s.plan, &s, write_bank_call);
     read_history(t, MODEL_BANK, &h);
     h.bank_rules = rules;
-    enum expectation totals = !tested ? UNTESTED : broken || skewed ? VIOLATED : HOLDS;
+    enum expectation totals = !tested            ? UNTESTED
+                              : broken || skewed ? VIOLATED
+                              : undecided        ? UNDECIDABLE
+                                                 : HOLDS;
     compare(t, &h, CONSISTENCY_SNAPSHOT_ISOLATION, totals);
     compare(t, &h, CONSISTENCY_SERIALIZABLE, totals == HOLDS ? UNDECIDABLE : totals);
     compare(t, &h, CONSISTENCY_READ_COMMITTED,

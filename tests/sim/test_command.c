@@ -351,7 +351,7 @@ static void histories_of_others_are_judged(void **state)
         int code;
         const char *says;
     } files[] = {
-        {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", "", 0,
+        {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", "", 3,
          "assumed      the register initially held '5'\n"},
         {"history.txt", "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t5\n", " --first 0", 1,
          "no operation had written\n  before these operations, the register held '0'\n"},
@@ -363,11 +363,11 @@ static void histories_of_others_are_judged(void **state)
          "failed"},
         {"cut.edn", "{:type :ok :value [[:r 1 5]]}\n{:type :ok :value [[:w 1", "", 3,
          "the missing part could explain"},
-        {"bank.txt", "0 :invoke :read nil\n0 :ok :read {0 7, 1 -2}", "", 0,
-         "fails with --no-overdraft"},
+        {"bank.txt", "0 :invoke :read nil\n0 :ok :read {0 7, 1 -2}", "", 3,
+         "a balance is negative on line 2"},
         {"bank.txt", NULL, " --no-overdraft", 1, "negative balance for account 1"},
         {"bank.txt", NULL, " --total 6", 1, "add up to 5 instead of 6"},
-        {"bank.txt", NULL, " --total 5", 0, "passed"},
+        {"bank.txt", NULL, " --total 5 --allow-overdraft", 0, "passed"},
         {"bank.txt", NULL, " --total many", 2, "--total needs an integer, not 'many'"},
         {"bank.txt", NULL, " --consistency eventual", 2, "consistency model, not 'eventual'"},
         {"picture.edn", "\x89PNG\r\n", "", 2, "not a history or a recording: it is an image"},

@@ -23,6 +23,7 @@ const struct opt check_opts[] = {
     {"--first", OPT_TEXT, NULL, "VALUE", "Initial value of every register"},
     {"--total", OPT_TEXT, NULL, "N", "Expected total balance in the bank workload"},
     {"--no-overdraft", OPT_FLAG, NULL, NULL, "Treat a negative balance as a violation"},
+    {"--allow-overdraft", OPT_FLAG, NULL, NULL, "Accept negative balances"},
     {"--seconds", OPT_DECIMAL, NULL, "N",
      "Time limit, in seconds, for each consistency check (default: 60)"},
     {"--json", OPT_FLAG, NULL, NULL, "Print the results as JSON, one line for each file"},

@@ -149,30 +149,25 @@ static void report_wrong_total(const struct history *h, const struct operation *
     operations_add_copy(&j->example, o);
 }
 
-static void add_bank_assumptions(const struct history *h, struct judgement *j)
+/* Returns the line of the first read with a negative balance, or 0. */
+static uint64_t find_overdraft(const struct history *h)
 {
-    uint64_t overdrawn = 0;
-    for (uint32_t i = 0; i < h->operations.n && !overdrawn; i++) {
+    for (uint32_t i = 0; i < h->operations.n; i++) {
         const struct operation *o = h->operations.all[i];
         for (uint32_t k = 0; k < o->n && is_read(o); k++)
-            overdrawn = o->actions[k].number < 0 ? o->complete_event : overdrawn;
+            if (o->actions[k].number < 0)
+                return o->complete_event;
     }
-    if (!h->bank_rules.has_total)
-        judgement_add_assumption(j, "the first read has the right total (see --total)");
-    if (!h->bank_rules.no_overdraft && overdrawn)
-        judgement_add_assumption(j,
-                                 "accounts may be overdrawn, as on line %" PRIu64
-                                 " (the history fails with --no-overdraft)",
-                                 overdrawn);
-    else if (!h->bank_rules.no_overdraft)
-        judgement_add_assumption(j, "accounts may be overdrawn (see --no-overdraft)");
+    return 0;
 }
 
 void check_bank_history(const struct history *h, enum consistency c, struct judgement *j)
 {
     const struct operation *first = NULL, *skewed = NULL;
     bool allows_skew = c == CONSISTENCY_READ_COMMITTED || c == CONSISTENCY_READ_UNCOMMITTED;
-    add_bank_assumptions(h, j);
+    const uint64_t overdraft = h->bank_rules.allow_overdraft ? 0 : find_overdraft(h);
+    if (!h->bank_rules.has_total)
+        judgement_add_assumption(j, "the first read has the right total (see --total)");
     j->judged = 0;
     for (uint32_t i = 0; i < h->operations.n; i++) {
         const struct operation *o = h->operations.all[i];
@@ -195,6 +190,12 @@ void check_bank_history(const struct history *h, enum consistency c, struct judg
         judgement_set_verdict(
             j, VERDICT_UNKNOWN,
             "this level allows reads with a wrong total, so totals cannot test it");
+    else if (overdraft)
+        judgement_set_verdict(j, VERDICT_UNKNOWN,
+                              "a balance is negative on line %" PRIu64
+                              ", and the history does not say whether that is allowed; use "
+                              "--allow-overdraft or --no-overdraft",
+                              overdraft);
     else if (c == CONSISTENCY_SNAPSHOT_ISOLATION)
         judgement_set_verdict(j, VERDICT_PROVEN,
                               "the total was the same in every read (%" PRIu64 " checked)",

@@ -257,7 +257,8 @@ static bool parse_read_result(struct history_reader *r, const struct verb *v, ui
     if (key && !parse_entry_key(r, key, &a->key))
         return false;
     a->told = v->shape != SHAPE_REGISTER || entry_value_kind(r, value) != EDN_NIL;
-    /* Like Knossos, treat a register read of nil as having an unknown result. */
+    /* Some tests record a read without a result as nil, so that read alone cannot fail a history.
+     */
     r->history->unread += !a->told;
     return parse_stored_value(r, value, &a->value);
 }
@@ -671,10 +672,13 @@ bool history_set_initial_value(struct history *h, const char *value)
     bool unknown = edn_is(&r.edn, read, EDN_SYMBOL, "unknown") && !h->transactional;
     if (one && has_registers(h)) {
         h->empty_start = false;
+        h->initial_given = true;
         h->initial = entry_value_kind(&r, read) == EDN_NIL ? VALUE_ABSENT
                      : unknown                             ? VALUE_ANY
                      : h->typed ? intern_typed_value(&r, &h->datatype.words, read)
                                 : words_add(&h->datatype.words, edn_text(&r.edn, read));
+        if (h->initial == VALUE_ABSENT && h->unread)
+            history_count_nil_reads(h, true);
     }
     edn_free(&r.edn);
     return one;

@@ -267,10 +267,4 @@ void unwritten_add_assumptions(const struct history *h, bool stale_reads, struct
         judgement_add_assumption(j, "every key starts empty (see --first)");
     if (any && any->kind >= ACTION_ENQUEUE && h->keys.n == 2 && h->keys.all[any->key].len == 0)
         judgement_add_assumption(j, "the queue is first in, first out");
-    if (h->unread)
-        judgement_add_assumption(
-            j,
-            "a read that returned nil did not observe a value, so it is never counted "
-            "as wrong (%s)",
-            counted(h->unread, "read").text);
 }

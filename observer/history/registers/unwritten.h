@@ -17,8 +17,8 @@ struct unwritten {
  * the read do not count, and unknown initial values are inferred and stored in h->first. Without
  * it, only the order of each client's own operations matters. */
 struct unwritten unwritten_find(struct history *h, bool real_time);
-/* Adds a note to the verdict about what the checker assumed for initial values and reads of nil.
- * Set `stale_reads` if the model allows reading an initial value long after it was overwritten. */
+/* Adds a note to the verdict about what the checker assumed for initial values. Set `stale_reads`
+ * if the model allows reading an initial value long after it was overwritten. */
 void unwritten_add_assumptions(const struct history *h, bool stale_reads, struct judgement *j);
 
 #endif

@@ -128,11 +128,10 @@ static void expect_verdict(const char *name, struct bytes file, enum verdict exp
                  (int)file.len, (const char *)file.base);
 }
 
-static void encode_utf16(struct bytes text, bool big, bool mark, struct buf *into)
+static void encode_utf16(struct bytes text, bool big, struct buf *into)
 {
     buf_clear(into);
-    if (mark)
-        buf_append(into, bytes_str(big ? "\xfe\xff" : "\xff\xfe"));
+    buf_append(into, bytes_str(big ? "\xfe\xff" : "\xff\xfe"));
     for (size_t i = 0; i < text.len; i++) {
         const uint8_t two[] = {big ? 0 : text.base[i], big ? text.base[i] : 0};
         buf_append(into, bytes_of(two, 2));
@@ -162,8 +161,8 @@ static void check_in_all_formats(const struct line *right, const char *wrong)
             expect_verdict("\\r\\n", buf_bytes(&saved), v);
             replace_line_endings(b, "\r", &saved);
             expect_verdict("\\r", buf_bytes(&saved), v);
-            for (int how = 0; how < 4; how++) {
-                encode_utf16(b, how & 1, how & 2, &saved);
+            for (int big = 0; big < 2; big++) {
+                encode_utf16(b, big, &saved);
                 expect_verdict("UTF-16", buf_bytes(&saved), v);
             }
             buf_clear(&saved);
@@ -204,7 +203,8 @@ static void other_file_types_are_identified(void **state)
          "a video"},
         {FILE_OF("<!DOCTYPE html><title>Orrery"), "an HTML page"},
         {FILE_OF("{\"version\": 2, \"width\": 80}"), "a terminal recording (asciinema)"},
-        {FILE_OF("a\0b\0\0\0c"), "binary data (it contains NUL bytes)"},
+        {FILE_OF("a\0b\0\0\0c"),
+         "binary data (it contains NUL bytes); if it is text, save it as UTF-8"},
 #undef FILE_OF
     };
     (void)state;
@@ -267,14 +267,11 @@ static void values_are_compared_by_edn_rules(void **state)
                    DID("1", ":read", "[\"1\" nil]", "[\"1\" 3]"));
 }
 
-static void a_read_of_nil_is_never_a_violation(void **state)
+static void a_read_of_nil_alone_is_no_violation(void **state)
 {
     (void)state;
-    EXPECT_HISTORY(
-        "nil", MODEL_UNKNOWN, VERDICT_PROVEN, 0,
-        "a read that returned nil did not observe a value, so it is never counted as wrong (1 "
-        "read)",
-        DID("0", ":write", "3", "3"), DID("1", ":read", "nil", "nil"));
+    EXPECT_HISTORY("nil", MODEL_UNKNOWN, VERDICT_UNKNOWN, 0, "", DID("0", ":write", "3", "3"),
+                   DID("1", ":read", "nil", "nil"));
     EXPECT_HISTORY("nil was written", MODEL_UNKNOWN, VERDICT_REFUTED, 0, "",
                    DID("0", ":write", "3", "3"), DID("0", ":write", "nil", "nil"),
                    DID("1", ":read", "nil", "3"));
@@ -283,7 +280,7 @@ static void a_read_of_nil_is_never_a_violation(void **state)
 static void the_initial_value_is_inferred_from_the_first_read(void **state)
 {
     (void)state;
-    EXPECT_HISTORY("read", MODEL_UNKNOWN, VERDICT_PROVEN, 0, "the register initially held '0'",
+    EXPECT_HISTORY("read", MODEL_UNKNOWN, VERDICT_UNKNOWN, 0, "the register initially held '0'",
                    DID("0", ":read", "nil", "0"), DID("1", ":cas", "[0 7]", "[0 7]"),
                    DID("0", ":read", "nil", "7"));
     EXPECT_HISTORY("two", MODEL_UNKNOWN, VERDICT_REFUTED, 1, "the register initially held '0'",
@@ -362,7 +359,7 @@ int main(void)
         cmocka_unit_test(all_formats_give_the_same_verdict),
         cmocka_unit_test(other_file_types_are_identified),
         cmocka_unit_test(values_are_compared_by_edn_rules),
-        cmocka_unit_test(a_read_of_nil_is_never_a_violation),
+        cmocka_unit_test(a_read_of_nil_alone_is_no_violation),
         cmocka_unit_test(the_initial_value_is_inferred_from_the_first_read),
         cmocka_unit_test(an_unwritten_value_is_detected_without_a_search),
         cmocka_unit_test(a_lock_has_at_most_one_holder),

@@ -247,8 +247,8 @@ static void what_is_weaker_is_judged_too(void **state)
     const char *order = DID("2", ":write", "9") DID("0", ":cas", "[5 1]") DID("0", ":cas", "[0 2]")
         DID("1", ":cas", "[2 5]");
     expect(order, CONSISTENCY_MONOTONIC_WRITES, VERDICT_REFUTED);
-    const char *kept =
-        DID("0", ":cas", "[0 1]") DID("0", ":cas", "[1 2]") DID("1", ":cas", "[2 3]");
+    const char *kept = DID("0", ":write", "0") DID("0", ":cas", "[0 1]") DID("0", ":cas", "[1 2]")
+        DID("1", ":cas", "[2 3]");
     expect(kept, CONSISTENCY_MONOTONIC_WRITES, VERDICT_PROVEN);
     /* 1 read 3 and wrote 4, but 3 was made of 4. */
     const char *follows =

@@ -165,16 +165,24 @@ static void a_timeout_keeps_the_order_around_it(void **state)
     CHECK_ALL(examples);
 }
 
-static void a_guessed_initial_value_is_stated(void **state)
+static void a_guess_never_passes_a_history(void **state)
 {
     static const struct example examples[] = {
         {"Maelstrom's keys start empty", READ(0, "[0 3]"), FAILS, .says = "starts empty"},
         {"unless the user knows better", READ(0, "[0 3]"), PASSES, .first = "unknown"},
-        {"an exported run may not", READ(0, "[\"k\" \"old\"]"), PASSES, .says = "--first nil"},
-        {"a lone register", READ(0, "3"), PASSES, .says = "fails if registers start empty"},
+        {"an exported run may not", READ(0, "[\"k\" \"old\"]"), VERDICT_UNKNOWN, .says = "--first"},
+        {"a lone register", READ(0, "3"), VERDICT_UNKNOWN, .says = "did not start empty"},
+        {"its value is given", READ(0, "3"), PASSES, .first = "3"},
+        {"any value is allowed", READ(0, "3"), PASSES, .first = "unknown"},
+        {"a read from the future", READ(0, "7") WRITE(0, "7"), VERDICT_UNKNOWN},
         {"a write that timed out",
-         ROW(0, "invoke", "cas", "[5 6]") ROW(0, "info", "cas", "[5 6]") READ(1, "6"), PASSES,
-         .says = "fails if registers start empty"},
+         ROW(0, "invoke", "cas", "[5 6]") ROW(0, "info", "cas", "[5 6]") READ(1, "6"),
+         VERDICT_UNKNOWN, .says = "did not start empty"},
+        {"nil before the first write", READ(0, "nil") WRITE(0, "1") READ(0, "1"), PASSES},
+        {"a lost write", WRITE(0, "1") READ(0, "nil"), VERDICT_UNKNOWN, .says = "--first nil"},
+        {"nil is known to mean empty", WRITE(0, "1") READ(0, "nil"), FAILS, .first = "nil"},
+        {"a lost write of Maelstrom", WRITE(0, "[0 1]") READ(0, "[0 nil]"), VERDICT_UNKNOWN},
+        {"a lost initial value", READ(0, "0") READ(0, "nil"), VERDICT_UNKNOWN, .first = "0"},
         {"regular reads need a writer", WRITE(0, "1") READ(0, "9"), FAILS, "regular"},
     };
     (void)state;
@@ -294,7 +302,7 @@ int main(void)
         cmocka_unit_test(only_client_operations_decide_the_model),
         cmocka_unit_test(the_completion_says_what_happened),
         cmocka_unit_test(a_timeout_keeps_the_order_around_it),
-        cmocka_unit_test(a_guessed_initial_value_is_stated),
+        cmocka_unit_test(a_guess_never_passes_a_history),
         cmocka_unit_test(odd_reads_of_a_bank_fail),
         cmocka_unit_test(elles_levels_are_checked),
         cmocka_unit_test(other_shapes_of_keys_and_values_are_read),
