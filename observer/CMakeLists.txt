@@ -101,7 +101,7 @@ if(ORRERY_TAB)
     add_subdirectory(tab)
     return()
 endif()
-observer_module(terminal observer_timeline PkgConfig::NCURSES)
+observer_module(terminal observer_timeline PkgConfig::NCURSES PkgConfig::UTF8PROC)
 observer_module(web observer_runs PkgConfig::WEBSOCKETS PkgConfig::SODIUM PkgConfig::ZLIB)
 observer_module(cli observer_course observer_terminal observer_figure observer_web observer_page PkgConfig::YAJL PkgConfig::LIBZIP)
 

@@ -23,6 +23,16 @@ size_t utf8_next(struct bytes text, uint32_t *point)
     return *point < least[n] || *point > 0x10ffff || surrogate ? 0 : n;
 }
 
+size_t utf8_encode(uint32_t point, uint8_t into[4])
+{
+    static const uint8_t first[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    size_t n = point < 0x80 ? 1 : point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
+    for (size_t i = n; i-- > 1; point >>= 6)
+        into[i] = (uint8_t)(0x80 | (point & 0x3f));
+    into[0] = (uint8_t)(first[n] | point);
+    return n;
+}
+
 bool utf8_valid(struct bytes text)
 {
     size_t i = 0;
@@ -51,9 +61,7 @@ static size_t color_code_length(struct bytes text)
     return i < text.len && text.base[i] == 'm' ? i + 1 : 0;
 }
 
-/* Returns whether a code point is a control character. Bidirectional overrides count too, because
- * they reorder the text around them. */
-static bool is_control(uint32_t point)
+bool utf8_is_control(uint32_t point)
 {
     return point < ' ' || (point >= 0x7f && point < 0xa0) || (point >= 0x2028 && point <= 0x202e) ||
            (point >= 0x2066 && point <= 0x2069);
@@ -65,7 +73,7 @@ char *utf8_printable(struct bytes text, bool newlines, char *into)
     while (text.len > 0) {
         uint32_t point = 0;
         size_t color = color_code_length(text), n = color ? color : utf8_next(text, &point);
-        if (n > 0 && !color && (!is_control(point) || (newlines && point == '\n'))) {
+        if (n > 0 && !color && (!utf8_is_control(point) || (newlines && point == '\n'))) {
             memcpy(at, text.base, n);
             at += n;
         } else if (!color) {

@@ -2,10 +2,14 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "base/utf8.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <utf8proc.h>
+
+enum { REPLACEMENT = 0xfffd, ELLIPSIS = 0x2026, RIGHT_HALF = 0x110000 };
 
 static const struct {
     uint32_t code;
@@ -38,23 +42,31 @@ void canvas_free(struct canvas *c)
     memset(c, 0, sizeof *c);
 }
 
-/* Blocks whose characters are one column wide everywhere, and print something. */
-static bool one_column(uint32_t code)
+static int columns_of(uint32_t code)
 {
-    return (code >= 0x20 && code < 0x7f) || (code > 0xa0 && code < 0x300 && code != 0xad) ||
-           (code >= 0x370 && code < 0x483) || (code >= 0x48a && code < 0x530) ||
-           (code >= 0x2010 && code < 0x2028) || (code >= 0x2030 && code < 0x205f) ||
-           (code >= 0x2070 && code < 0x20d0) || (code >= 0x2100 && code < 0x231a) ||
-           (code >= 0x2500 && code < 0x25fd) || code == 0x2713 || code == 0x2715 || code == 0x2717;
+    return utf8_is_control(code) ? 1 : utf8proc_charwidth((utf8proc_int32_t)code);
+}
+
+/* Blanks the other half of a wide character whose cell is about to be overwritten. */
+static void split_wide_character(struct canvas *c, struct cell *cell, int x)
+{
+    if (cell->code == RIGHT_HALF)
+        cell[-1].code = 0;
+    else if (x + 1 < c->width && cell[1].code == RIGHT_HALF)
+        cell[1].code = 0;
 }
 
 void canvas_put(struct canvas *c, int x, int y, uint32_t code, int style)
 {
-    if (x < 0 || y < 0 || x >= c->width || y >= c->height)
+    const int columns = columns_of(code);
+    if (columns == 0 || x < 0 || y < 0 || x + columns > c->width || y >= c->height)
         return;
     struct cell *cell = &c->cells[y * c->width + x];
-    cell->code = one_column(code) ? code : '?';
-    cell->style = (uint8_t)style;
+    for (int i = 0; i < columns; i++)
+        split_wide_character(c, cell + i, x + i);
+    cell[0] = (struct cell){utf8_is_control(code) ? '?' : code, (uint8_t)style};
+    if (columns == 2)
+        cell[1] = (struct cell){RIGHT_HALF, (uint8_t)style};
 }
 
 uint32_t canvas_at(const struct canvas *c, int x, int y)
@@ -65,30 +77,30 @@ uint32_t canvas_at(const struct canvas *c, int x, int y)
     return code == ' ' ? 0 : code;
 }
 
-/* The next character; a malformed byte counts as one. *text is not at its end. */
+/* Returns the next character, composed with the accents that follow it, because a cell holds one
+ * code point. A malformed byte counts as one character. *text is not at its end. */
 static uint32_t decode(const char **text)
 {
-    const uint8_t *at = (const uint8_t *)*text;
-    int more = at[0] >= 0xf0 ? 3 : at[0] >= 0xe0 ? 2 : at[0] >= 0xc0 ? 1 : 0;
-    uint32_t code = more == 3 ? at[0] & 7 : more == 2 ? at[0] & 15 : more == 1 ? at[0] & 31 : at[0];
-    if (more == 0 && at[0] >= 0x80)
-        code = 0xfffd;
-    for (int i = 1; i <= more; i++) {
-        if ((at[i] & 0xc0) != 0x80) {
-            *text += i;
-            return 0xfffd;
-        }
-        code = code << 6 | (at[i] & 63);
+    uint32_t code, accent;
+    size_t n = utf8_next(bytes_of(*text, strnlen(*text, 4)), &code);
+    *text += n ? n : 1;
+    if (n == 0)
+        return REPLACEMENT;
+    while ((n = utf8_next(bytes_of(*text, strnlen(*text, 4)), &accent)) > 1 &&
+           columns_of(accent) == 0) {
+        utf8proc_int32_t pair[] = {(utf8proc_int32_t)code, (utf8proc_int32_t)accent};
+        (void)utf8proc_normalize_utf32(pair, 2, UTF8PROC_COMPOSE);
+        code = (uint32_t)pair[0];
+        *text += n;
     }
-    *text += more + 1;
     return code;
 }
 
 int canvas_columns(const char *text)
 {
     int n = 0;
-    for (; *text; n++)
-        decode(&text);
+    while (*text)
+        n += columns_of(decode(&text));
     return n;
 }
 
@@ -99,10 +111,12 @@ int canvas_text(struct canvas *c, int x, int y, int room, const char *text, int 
     int drawn = 0;
     while (*text && drawn < room) {
         uint32_t code = decode(&text);
-        if (drawn == room - 1 && *text)
-            code = 0x2026;
+        if (drawn + columns_of(code) + (*text != 0) > room) {
+            canvas_put(c, x + drawn, y, ELLIPSIS, style);
+            return drawn + 1;
+        }
         canvas_put(c, x + drawn, y, code, style);
-        drawn++;
+        drawn += columns_of(code);
     }
     return drawn;
 }
@@ -118,10 +132,14 @@ static bool breaks_at(const char *text, const char *at)
 static size_t line_bytes(const char *text, int columns)
 {
     const char *at = text, *space = NULL;
-    for (int n = 0; *at && n < columns; n++) {
+    for (int n = 0; *at;) {
+        const char *next = at;
+        n += columns_of(decode(&next));
+        if (n > columns)
+            break;
         if (breaks_at(text, at))
             space = at;
-        decode(&at);
+        at = next;
     }
     if (!*at || breaks_at(text, at) || !space)
         return (size_t)(at - text);
@@ -168,20 +186,9 @@ int canvas_encode(const struct canvas *c, uint32_t code, char into[8])
                 found = (uint32_t)stand_ins[i].ascii;
         code = found;
     }
-    int n = 0;
-    if (code < 0x80) {
-        into[n++] = (char)(code ? code : ' ');
-    } else if (code < 0x800) {
-        into[n++] = (char)(0xc0 | code >> 6);
-        into[n++] = (char)(0x80 | (code & 63));
-    } else {
-        CHECK(code < 0x10000);
-        into[n++] = (char)(0xe0 | code >> 12);
-        into[n++] = (char)(0x80 | (code >> 6 & 63));
-        into[n++] = (char)(0x80 | (code & 63));
-    }
+    size_t n = code == RIGHT_HALF ? 0 : utf8_encode(code ? code : ' ', (uint8_t *)into);
     into[n] = 0;
-    return n;
+    return (int)n;
 }
 
 void canvas_line(const struct canvas *c, int y, struct buf *into)

@@ -1,6 +1,6 @@
 /* A grid of cells with a style each: what is drawn is first put here, so that every picture can be
- * tested as text and the screen only copies. One cell is one column: control characters, and those
- * that terminals draw two columns wide or none, become '?'. In ASCII every glyph has a stand-in. */
+ * tested as text and the screen only copies. One cell is one column, and control characters
+ * become '?'. In ASCII every glyph has a stand-in. */
 #ifndef ORRERY_TERMINAL_CANVAS_H
 #define ORRERY_TERMINAL_CANVAS_H
 
@@ -24,7 +24,7 @@ enum style {
 };
 
 struct cell {
-    uint32_t code; /* Unicode; 0 is a space. */
+    uint32_t code; /* Unicode; 0 is a space. A wide character also takes the next cell. */
     uint8_t style;
 };
 

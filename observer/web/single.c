@@ -30,16 +30,10 @@ static void deflate_all(struct bytes plain, struct buf *into)
 
 static void put_base64(struct bytes b, struct buf *into)
 {
-    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    uint8_t *at = buf_extend(into, (b.len + 2) / 3 * 4);
-    for (size_t i = 0; i < b.len; i += 3) {
-        size_t n = b.len - i < 3 ? b.len - i : 3;
-        uint32_t three = (uint32_t)b.base[i] << 16;
-        three |= n > 1 ? (uint32_t)b.base[i + 1] << 8 : 0;
-        three |= n > 2 ? b.base[i + 2] : 0;
-        for (size_t k = 0; k < 4; k++)
-            *at++ = k <= n ? (uint8_t)digits[three >> (18 - 6 * k) & 63] : '=';
-    }
+    const size_t size = sodium_base64_ENCODED_LEN(b.len, sodium_base64_VARIANT_ORIGINAL);
+    sodium_bin2base64((char *)buf_extend(into, size), size, b.base, b.len,
+                      sodium_base64_VARIANT_ORIGINAL);
+    into->len--; /* Drop the terminator. */
 }
 
 bool single_page_make(struct bytes carried, struct buf *into, char *why, size_t why_size)

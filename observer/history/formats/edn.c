@@ -1,6 +1,7 @@
 #include "history/formats/edn.h"
 
 #include "base/must.h"
+#include "base/utf8.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -90,19 +91,8 @@ static uint32_t add(struct edn *e, enum edn_kind kind, size_t begin)
 
 static void put_point(struct buf *b, uint32_t p)
 {
-    uint8_t utf8[3] = {(uint8_t)p, 0, 0};
-    size_t n = 1;
-    if (p >= 0x800) {
-        utf8[0] = (uint8_t)(0xe0 | p >> 12);
-        utf8[1] = (uint8_t)(0x80 | (p >> 6 & 0x3f));
-        utf8[2] = (uint8_t)(0x80 | (p & 0x3f));
-        n = 3;
-    } else if (p >= 0x80) {
-        utf8[0] = (uint8_t)(0xc0 | p >> 6);
-        utf8[1] = (uint8_t)(0x80 | (p & 0x3f));
-        n = 2;
-    }
-    buf_append(b, bytes_of(utf8, n));
+    uint8_t utf8[4];
+    buf_append(b, bytes_of(utf8, utf8_encode(p, utf8)));
 }
 
 /* Behind the backslash. */

@@ -1,5 +1,7 @@
 #include "history/formats/source.h"
 
+#include "base/utf8.h"
+
 #include <string.h>
 
 /* The signatures of file types that users may pass by mistake. */
@@ -59,24 +61,13 @@ static const char *identify_file_type(struct bytes file)
     return NULL;
 }
 
-static void append_utf8(uint32_t p, struct buf *into)
-{
-    uint8_t utf8[4];
-    size_t n = p < 0x80 ? 1 : p < 0x800 ? 2 : p < 0x10000 ? 3 : 4;
-    static const uint8_t first[] = {0, 0, 0xc0, 0xe0, 0xf0};
-    for (size_t i = n; i-- > 1; p >>= 6)
-        utf8[i] = (uint8_t)(0x80 | (p & 0x3f));
-    utf8[0] = (uint8_t)(first[n] | p);
-    buf_append(into, bytes_of(utf8, n));
-}
-
 bool source_from_utf16(struct bytes file, struct buf *into)
 {
     if (file.len < 2 || file.len % 2 != 0)
         return false;
     uint8_t first = file.base[0], second = file.base[1];
-    bool little = (first == 0xff && second == 0xfe) || (first && !second);
-    bool big = (first == 0xfe && second == 0xff) || (!first && second);
+    bool little = first == 0xff && second == 0xfe;
+    bool big = first == 0xfe && second == 0xff;
     if (!little && !big)
         return false;
     size_t high = little; /* The index of the more significant byte in each pair. */
@@ -89,7 +80,8 @@ bool source_from_utf16(struct bytes file, struct buf *into)
             p = 0x10000 + ((p & 0x3ff) << 10) +
                 (((uint32_t)file.base[i + high] << 8 | file.base[i + 1 - high]) & 0x3ff);
         }
-        append_utf8(p, into);
+        uint8_t utf8[4];
+        buf_append(into, bytes_of(utf8, utf8_encode(p, utf8)));
     }
     return true;
 }
@@ -120,7 +112,7 @@ bool source_decode_text(struct bytes file, struct buf *into, struct bytes *text,
         file = bytes_of(file.base + 3, file.len - 3);
     *what = file.len == 0 ? "empty" : identify_file_type(file);
     if (!*what && memchr(file.base, 0, file.len))
-        *what = "binary data (it contains NUL bytes)";
+        *what = "binary data (it contains NUL bytes); if it is text, save it as UTF-8";
     if (*what)
         return false;
     if (memchr(file.base, 0x1b, file.len) ||

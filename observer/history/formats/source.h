@@ -9,9 +9,9 @@
  * such as "an image". */
 bool source_decode_text(struct bytes file, struct buf *into, struct bytes *text, const char **what);
 
-/* If the file is in UTF-16, converts it to UTF-8, appends it to `into` and returns true. UTF-16 is
- * recognized by a byte-order mark or a leading ASCII character. This avoids iconv, because a
- * statically linked program cannot load iconv's converters. */
+/* If the file begins with the byte-order mark of UTF-16, converts it to UTF-8, appends it to `into`
+ * and returns true. This avoids iconv, because a statically linked program cannot load iconv's
+ * converters. */
 bool source_from_utf16(struct bytes file, struct buf *into);
 
 #endif

@@ -108,7 +108,10 @@ static void explain_encoding_error(struct bytes text, const yaml_parser_t *p,
     while (!control && at > 0 && text.base[at] < 0x80)
         at--;
     set_line_and_column(text, at, t);
-    if (control)
+    if (control && p->problem_value == 0)
+        snprintf(t->sentence, sizeof t->sentence,
+                 "the file contains a NUL byte: save the file as UTF-8");
+    else if (control)
         snprintf(t->sentence, sizeof t->sentence,
                  "the control character U+%04X is not allowed in a lab: delete it",
                  (unsigned)p->problem_value);

@@ -1,5 +1,7 @@
 #include "ml/tokenization/split.h"
 
+#include "base/utf8.h"
+
 #include <stdbool.h>
 
 struct text {
@@ -12,24 +14,14 @@ struct text {
 static inline size_t classify_character(const struct text *t, size_t at, enum letter_class *kind)
 {
     const uint8_t *c = t->base + at;
-    size_t left = t->len - at;
     if (*c < 0x80) {
         *kind = (enum letter_class)t->classes[*c];
         return 1;
     }
     uint32_t point = 0;
-    size_t len = *c >= 0xf0 ? 4 : *c >= 0xe0 ? 3 : 2;
-    static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-    bool valid = *c >= 0xc2 && *c <= 0xf4 && left >= len;
-    if (valid)
-        point = *c & (0xff >> (len + 1));
-    for (size_t i = 1; valid && i < len; i++) {
-        valid = (c[i] & 0xc0) == 0x80;
-        point = point << 6 | (c[i] & 0x3f);
-    }
-    valid = valid && point >= least[len] && point < CODE_POINTS && (point & ~0x7ffu) != 0xd800;
-    *kind = valid ? (enum letter_class)t->classes[point] : LETTER_NONE;
-    return valid ? len : 1;
+    size_t len = utf8_next(bytes_of(c, t->len - at), &point);
+    *kind = len > 0 ? (enum letter_class)t->classes[point] : LETTER_NONE;
+    return len > 0 ? len : 1;
 }
 
 /* Bit masks of character classes. */

@@ -1,39 +1,24 @@
 #include "timeline/schema/text.h"
 
+#include "base/utf8.h"
+
 #include <stdio.h>
 
 size_t text_next(struct bytes b, uint32_t *point, bool *ok)
 {
-    *ok = true;
     *point = 0;
-    if (b.len == 0)
-        return 0;
-    uint8_t first = b.base[0];
-    *point = first;
-    if (first < 0x80)
-        return 1;
-    size_t n = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-    static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-    *ok = false;
-    if (first < 0xc2 || first > 0xf4 || b.len < n)
-        return 1;
-    uint32_t value = first & (0x7fu >> n);
-    for (size_t i = 1; i < n; i++) {
-        if ((b.base[i] & 0xc0) != 0x80)
-            return 1;
-        value = value << 6 | (b.base[i] & 0x3f);
-    }
-    if (value < least[n] || value > 0x10ffff || (value >= 0xd800 && value < 0xe000))
-        return 1;
-    *point = value;
-    *ok = true;
-    return n;
+    size_t n = utf8_next(b, point);
+    *ok = n > 0 || b.len == 0;
+    if (*ok)
+        return n;
+    *point = b.base[0];
+    return 1;
 }
 
+/* Invisible characters count too, because two different keys must not look the same. */
 static bool is_control(uint32_t c)
 {
-    return c < 0x20 || (c >= 0x7f && c < 0xa0) || c == 0x200b || c == 0x200e || c == 0x200f ||
-           (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) || c == 0x61c ||
+    return utf8_is_control(c) || c == 0x200b || c == 0x200e || c == 0x200f || c == 0x61c ||
            c == 0xfeff || (c >= 0xfff9 && c <= 0xfffb) || (c >= 0xe0000 && c <= 0xe007f);
 }
 

@@ -149,12 +149,11 @@ static void same_with(const char *what, const char *letter, const char *instead)
     buf_free(&text);
 }
 
-static void same_as_utf16(bool big, bool mark)
+static void same_as_utf16(bool big)
 {
     struct buf text = {0};
     const uint8_t bom[] = {big ? 0xfe : 0xff, big ? 0xff : 0xfe};
-    if (mark)
-        buf_append(&text, bytes_of(bom, 2));
+    buf_append(&text, bytes_of(bom, 2));
     for (const char *at = good; *at; at++) {
         const uint8_t unit[] = {big ? 0 : (uint8_t)*at, big ? (uint8_t)*at : 0};
         buf_append(&text, bytes_of(unit, 2));
@@ -166,8 +165,8 @@ static void same_as_utf16(bool big, bool mark)
 static void editors_save_the_same_lab(void **state)
 {
     (void)state;
-    for (int i = 0; i < 4; i++)
-        same_as_utf16(i & 1, i & 2);
+    same_as_utf16(true);
+    same_as_utf16(false);
     same_with("a byte-order mark", "name: toy", "\xef\xbb\xbfname: toy");
     same_with("CRLF", "\n", "\r\n");
     same_with("CR", "\n", "\r");
