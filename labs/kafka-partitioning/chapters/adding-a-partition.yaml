@@ -10,7 +10,8 @@ ending:
   what: >
     Adding a partition remaps most keys, but Kafka never moves existing records. If order matters, create enough
     partitions at the start, or stop the producers and let the consumers catch up before you add one. Then restart the
-    producers, because a running one can keep the old mapping for five minutes (metadata.max.age.ms).
+    producers, because a running one can keep the old mapping for five minutes (metadata.max.age.ms). Consumers need
+    auto.offset.reset=earliest, or they can skip the new partition's first records.
 
 groups:
   - name: brokers

@@ -66,6 +66,7 @@ task:
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
     To keep each key's records in order, stop the producers and let the consumers catch up before you add partitions. Then restart the producers, so that they all use the new mapping.
+    Consumers need auto.offset.reset=earliest, or they can skip a new partition's first records.
   essential: 'partitions'
   solution:
     steps:
