@@ -9,7 +9,7 @@ interface WeekItem {
     kind: string;
     name: string;
     points: number;
-    hasMilestones: boolean;
+    milestones: string | { through: string; points: number }[]; // The only string is "recommended".
 }
 
 export interface Week {
@@ -41,7 +41,9 @@ function sharePoints(names: string[], points: number): ProblemSet['items'] {
     return names.map((name, i) => ({ name, points: (hundredthsFor(i + 1) - hundredthsFor(i)) / 100 }));
 }
 
-function recommendedMilestones(session: Session, { name, points }: WeekItem): ProblemSet['items'] {
+function milestonesOf(session: Session, { name, points, milestones }: WeekItem): ProblemSet['items'] {
+    if (typeof milestones !== 'string')
+        return milestones.map(({ through, points }) => ({ name: `${name}/${through}`, points }));
     const scenarios = session.assignments.find((assignment) => assignment.name === name)?.scenarios ?? [];
     return scenarios
         .filter(({ milestonePercent }) => milestonePercent > 0)
@@ -60,8 +62,6 @@ export function problemSetOf(session: Session, { title, question, time, reading,
             .filter((item) => !programs.includes(item))
             .flatMap((item) => sharePoints(linkNames(session, item), item.points)),
         programming: programs.map(({ name, points }) => ({ name, points })),
-        milestones: programs
-            .filter(({ hasMilestones }) => hasMilestones)
-            .flatMap((item) => recommendedMilestones(session, item)),
+        milestones: programs.flatMap((item) => milestonesOf(session, item)),
     };
 }
