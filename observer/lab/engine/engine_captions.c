@@ -64,8 +64,11 @@ void check_claims(struct lab_engine *e, const char *what, Orrery__Sentence *cons
         if (!comparison_holds(&c, tell[i]->if_) || comparison_holds(&c, tell[i]->check))
             continue;
         char *measured = caption_plain(&c, tell[i]->check);
-        engine_over(e, LAB_FAILED, "%s: the caption claims that %.200s, but %.200s is false", what,
-                    tell[i]->check, measured ? measured : "a value is missing, so this");
+        engine_over(e, LAB_FAILED, "%s: the caption claims that %.200s, but %.200s is false%s",
+                    what, tell[i]->check, measured ? measured : "a value is missing, so this",
+                    e->options.reached
+                        ? "; a slow disk or a busy machine can change a real run, so try --sim"
+                        : "");
         free(measured);
     }
 }
