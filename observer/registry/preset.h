@@ -47,6 +47,8 @@ struct preset {
     const char *traffic[2];
     uint32_t traffic_interval_ms;
     bool starts_with_traffic;
+    /* If client nodes generate the traffic, `traffic off` and `traffic on` run these commands. */
+    const char *stop_clients, *start_clients;
     struct preset_action actions[PRESET_ACTIONS_MAX];
 };
 

@@ -493,6 +493,11 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     uint64_t duration_ns = 0;
     Orrery__Command *command = own_names ? parse_program_line(s, line, &duration_ns, &sentence)
                                          : parse(s, line, given, &duration_ns, &sentence);
+    const char *traffic_line = command ? automatic_traffic_line(s, command) : NULL;
+    if (traffic_line) {
+        orrery__command__free_unpacked(command, NULL);
+        command = parse(s, traffic_line, NULL, &duration_ns, &sentence);
+    }
     if (!command)
         return ERROR_MALFORMED;
     if (command->verb_case == ORRERY__COMMAND__VERB_SET)

@@ -31,13 +31,23 @@ void automatic_init(struct session *s)
         s->automatic.traffic = o->simulated && preset->traffic[0] && (!o->load || o->load->clients);
 }
 
+const char *automatic_traffic_line(const struct session *s, const Orrery__Command *command)
+{
+    const struct preset *preset = s->automatic.preset;
+    const bool has_simulated_clients = s->options.load && s->options.load->clients;
+    if (!preset || has_simulated_clients || command->verb_case != ORRERY__COMMAND__VERB_TRAFFIC)
+        return NULL;
+    return command->traffic->state == ORRERY__SWITCH__SWITCH_ON ? preset->start_clients
+                                                                : preset->stop_clients;
+}
+
 bool automatic_allows_traffic(const struct session *s, char *why, size_t why_size)
 {
     if (sends_preset_traffic(s) || s->options.simulated)
         return true;
-    (void)snprintf(why, why_size,
-                   "this cluster has no background clients; if its nodes generate traffic, use "
-                   "'set' to change their settings");
+    (void)snprintf(
+        why, why_size,
+        "'traffic' cannot control this cluster's nodes; use 'set' to change how often they send");
     return false;
 }
 

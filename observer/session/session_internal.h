@@ -105,6 +105,8 @@ void relive(struct session *s);       /* On, as far as the loop may be held. */
 /* automatic.c */
 void automatic_init(struct session *s);
 void automatic_tick(struct session *s);
+/* Returns the command line that stands for a `traffic` command in this cluster, or NULL. */
+const char *automatic_traffic_line(const struct session *s, const Orrery__Command *command);
 bool automatic_allows_traffic(const struct session *s, char *why, size_t why_size);
 int automatic_switch_traffic(struct session *s, const Orrery__Command *command, uint64_t seq,
                              char *why, size_t why_size);

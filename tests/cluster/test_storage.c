@@ -367,11 +367,26 @@ static void ask_and_traffic_reach_real_nodes_with_a_base_latency(void **state)
     assert_int_equal(lab_end(&l), 0);
 }
 
+static void traffic_controls_client_nodes(void **state)
+{
+    static const char *const clusters[][2] = {{"twopc", "teller.Ends"},
+                                              {"kafka", "kafka.Appended"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof clusters / sizeof clusters[0]; i++) {
+        struct lab l = {0};
+        lab_begin(&l, (const char *const[]){clusters[i][0], "--sim", NULL});
+        lab_wait(&l, LAB_DO(&l, "traffic", "off"), "setting", NULL, 0);
+        lab_wait(&l, LAB_DO(&l, "traffic", "on"), clusters[i][1], NULL, 0);
+        assert_int_equal(lab_end(&l), 0);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_restart_keeps_the_disk_and_the_port),
         cmocka_unit_test(a_client_sets_the_pace),
+        cmocka_unit_test(traffic_controls_client_nodes),
         cmocka_unit_test(ask_and_traffic_reach_real_nodes_with_a_base_latency),
         cmocka_unit_test(a_power_cut_takes_only_what_was_not_acknowledged),
         cmocka_unit_test(a_break_stops_at_each_step_of_a_write),

@@ -323,9 +323,9 @@ static int traffic(const struct order *o, const Orrery__Traffic *t)
             o->w->traffic_off = t->state == ORRERY__SWITCH__SWITCH_OFF;
             return 0;
         }
-    snprintf(o->why, o->why_size,
-             "this cluster has no simulated clients; if its nodes generate traffic, use 'set' to "
-             "change their settings");
+    snprintf(
+        o->why, o->why_size,
+        "'traffic' cannot control this cluster's nodes; use 'set' to change how often they send");
     return ERROR_REFUSED;
 }
 

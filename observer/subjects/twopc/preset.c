@@ -12,6 +12,8 @@ const struct preset twopc_preset = {
                  "idle_ms=2500"},
     .busy_settings = {"snapshot_bytes=1048576"},
     .setup = {{200, "set client every_ms=500"}},
+    .stop_clients = "set clients every_ms=0",
+    .start_clients = "set clients every_ms=300",
     .actions = {{ACTION_FIRST_STEP, "Kill the coordinator after the votes", "",
                  "break coordinator --at 'twopc.Logging record=COMMIT'"},
                 {ACTION_TOOLBAR, "Send a payment", "", "do {last} pay a b=5"},
