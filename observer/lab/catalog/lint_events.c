@@ -151,7 +151,7 @@ bool lint_pattern_ok(const struct lint *l, const char *text, char *why, size_t w
 void lint_pattern(struct lint *l, const void *at, const char *text)
 {
     struct buf filled = {0};
-    char why[400];
+    char why[600];
     lint_forbid_reader_text(l, text);
     if (lint_substitute_names(l, text, &filled) &&
         !lint_pattern_ok(l, (const char *)filled.base, why, sizeof why))
@@ -226,12 +226,17 @@ static bool is_allowed_in_lab(const Orrery__Command *c)
     return c->verb_case != ORRERY__COMMAND__VERB_ADD && c->verb_case != ORRERY__COMMAND__VERB_PACE;
 }
 
-/* The leader is known only at run time, so n1 stands in for it. */
-static bool find_sample_leader(void *ctx, const char *role, struct node_list *into, char *why,
-                               size_t why_size)
+/* The leader is known only at run time, so n1 stands in for it. A partition that names one side
+ * asks for all nodes. */
+static bool find_sample_role(void *ctx, const char *role, struct node_list *into, char *why,
+                             size_t why_size)
 {
-    (void)ctx;
+    const struct lint *l = ctx;
+    char all[24];
+    (void)snprintf(all, sizeof all, "n1-n%u", l->nodes);
     (void)snprintf(why, why_size, "a lab cannot use the role '%.40s'", role);
+    if (strcmp(role, "all") == 0)
+        return node_list_parse(all, into);
     return strcmp(role, "leader") == 0 && node_list_parse("n1", into);
 }
 
@@ -243,8 +248,9 @@ void lint_line(struct lint *l, const void *at, const char *line)
     if (!lint_substitute_names(l, line, &filled))
         return;
     int n = words_split((const char *)filled.base, &memory, words, WORDS_A_LINE_MAX);
-    const struct role_finder leader = {find_sample_leader, NULL};
-    const struct role_finder *roles = strstr(line, " leader") ? &leader : NULL;
+    const struct role_finder finder = {find_sample_role, l};
+    const bool is_partition = n > 0 && strcmp(command_original(words[0]), "cut") == 0;
+    const struct role_finder *roles = is_partition || strstr(line, " leader") ? &finder : NULL;
     Orrery__Command *c =
         n > 0 ? command_parse_roles(words, (size_t)n, roles, why, sizeof why) : NULL;
     if (n <= 0)

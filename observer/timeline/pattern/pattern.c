@@ -91,17 +91,37 @@ static const char *read_word(struct compiling *c, const char *at, struct word *w
 
 /* --- kinds --- */
 
+/* Appends a name if the list then stays within `room` bytes, and otherwise counts it. */
+static void list_if_room(struct buf *list, const char *name, size_t room, size_t *omitted)
+{
+    if (*omitted || list->len + strlen(", ") + strlen(name) > room)
+        ++*omitted;
+    else
+        buf_printf(list, "%s%s", list->len ? ", " : "", name);
+}
+
+/* A name with a dot was meant as an event of that protocol, so only those kinds are listed. */
 static void list_kinds(struct compiling *c, const char *name)
 {
+    enum { SENTENCE_BYTES = 120 };
+    const size_t prefix = strcspn(name, ".") + 1, fixed = SENTENCE_BYTES + strlen(name);
+    const size_t room = c->why_size > fixed ? c->why_size - fixed : 0;
     struct buf list = {0};
     struct schema_field f;
-    for (uint32_t i = 0; schema_field(c->event, i, &f); i++)
-        if (f.number >= ORRERY__EVENT__BODY_START)
-            buf_printf(&list, "%s%s", list.len ? ", " : "", f.name);
+    size_t omitted = 0;
     for (size_t i = 0; i < c->start->n_types; i++)
-        buf_printf(&list, ", %s", c->start->types[i]);
-    pattern_why(c->why, c->why_size, "there is no kind of event '%s'; the kinds are %.*s", name,
-                (int)list.len, (const char *)list.base);
+        if (strncmp(c->start->types[i], name, prefix) == 0)
+            list_if_room(&list, c->start->types[i] + prefix, room, &omitted);
+    const bool is_protocol = list.len > 0;
+    for (uint32_t i = 0; !is_protocol && schema_field(c->event, i, &f); i++)
+        if (f.number >= ORRERY__EVENT__BODY_START)
+            list_if_room(&list, f.name, room, &omitted);
+    for (size_t i = 0; !is_protocol && i < c->start->n_types; i++)
+        list_if_room(&list, c->start->types[i], room, &omitted);
+    if (omitted)
+        buf_printf(&list, " and %zu more, which docs/reference lists", omitted);
+    pattern_why(c->why, c->why_size, "there is no kind of event '%s'; the kinds%s are %.*s", name,
+                is_protocol ? " of that protocol" : "", (int)list.len, (const char *)list.base);
     buf_free(&list);
 }
 
