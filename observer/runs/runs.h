@@ -7,6 +7,7 @@
 #include "session/session.h"
 
 struct runs;
+struct figure_player;
 struct run;
 
 /* The lab engine's callbacks. A play is one execution of a lab. */
@@ -18,9 +19,11 @@ struct lab_service {
     /* This is design_play(). The caller frees its result. */
     Orrery__DesignState *(*design)(const char *notebook_path, const Orrery__DesignAsk *ask,
                                    const char *recording, char *why, size_t why_size);
-    /* These two are guide_read() and guide_play_figure(). The caller frees their results. */
+    /* These are guide_read() and the functions of figure_play.h. The caller frees the messages. */
     Orrery__Guide *(*guide)(const char *name, char *why, size_t why_size);
-    Orrery__PlayedFigure *(*figure)(const char *guide, const char *figure, const char *typed);
+    struct figure_player *(*start_figure)(const char *guide, const char *figure, const char *typed);
+    bool (*play_figure)(struct figure_player *player, uint64_t deadline_ns);
+    Orrery__PlayedFigure *(*end_figure)(struct figure_player *player);
     /* Starts a play and describes its cluster in `options`, whose pointers stay valid until end().
      * The pace and the recording may already be set. On failure, returns NULL and explains in
      * `why`. */

@@ -35,16 +35,11 @@ def problems_of(guide):
     for file in (ROOT / "labs" / guide / "figures").iterdir():
         if shown.count(file.stem) != 1:
             yield f"{file.name} must appear in the guide exactly once"
-        for drawing in re.findall(r"^drawing: (\S+)", file.read_text(), re.M):
-            if not (ROOT / f"observer/ui/src/guide/drawings/{drawing}.svelte").exists():
-                yield f"{file.name} names the missing drawing {drawing}"
     for other, anchor in re.findall(r"\]\((?:\.\./([\w-]+)/guide\.md|(?=#))(?:#([^)]*))?\)", text):
         if not (ROOT / "labs" / (other or guide) / "guide.md").exists() or (anchor and anchor not in anchors_of(other or guide)):
             yield f"the link to {other}#{anchor} leads nowhere"
-    for other, chapter in re.findall(r"\]\((?:\.\./([\w-]+)/)?chapters/([^)]*)\)", text):
-        lab = ROOT / "labs" / (other or guide)
-        if not ((lab / "chapters" / chapter).is_file() or (chapter == "puzzles.yaml" and "\nby_hand:" in (lab / "lab.yaml").read_text())):
-            yield f"the link to {other or guide}/chapters/{chapter} leads nowhere"
+    for path in re.findall(r"\]\((?!https?:|#|figures/|(?:\.\./[\w-]+/)?(?:guide\.md|chapters/))([^)]*)\)", text):
+        yield f"the page cannot open the link to {path}"
 
 
 class Rules(unittest.TestCase):
@@ -94,6 +89,72 @@ class Rules(unittest.TestCase):
                          r"^See \[this]\(`\S*orrery run timeouts --chapter slow`\) and \[that]\(`\S*orrery run raft --chapter majority`\), "
                          r"not \[it]\(chapters/a\.txt\)\.$")
 
+    def test_every_form_of_a_fold_hides_its_answer_and_nothing_else(self):
+        for fold in ("<details><summary>Answer</summary>Folded.</details>",
+                     "<details>\n<summary>Answer</summary>\nFolded.\n</details>",
+                     "<details open>\n  <summary>\n    <b>Answer</b>\n  </summary>\n\nFolded.\n\n</details>",
+                     "Why? <DETAILS><SUMMARY>Answer</SUMMARY> Folded. </DETAILS> Now.",
+                     "1. Why?\n\n    <details><summary>Answer</summary>\n    Folded.\n    </details>",
+                     "<details><summary>Answer</summary>\n\n<details><summary>Inner</summary>x</details>\n\nFolded.\n</details>",
+                     "<details><summary>Answer</summary>\n\n<!-- spoiler -->\nFirst.\n\n## Part\n\nFolded.\n\n</details>"):
+            self.write_text(f"Before.\n\n{fold}\n\nLast.\n")
+            run = self.run_orrery("guide", "timeouts")
+            self.assertEqual((run.returncode, run.stderr), (0, ""), fold)
+            self.assertRegex(run.stdout, r"(?s)^Before\..*\(Answer: see note 1.*Last\..*## Notes.*Folded\.", fold)
+            self.assertNotIn("<", run.stdout, fold)
+
+    def test_code_and_comments_hold_no_figures_or_folds(self):
+        inside = "> [A crash.](figures/missing.yaml)\n<details><summary>Answer</summary>\n"
+        for text in (f"~~~\n{inside}~~~", f"````\n```\n{inside}````", f"<!--\n{inside}-->",
+                     "    " + inside.replace("\n", "\n    "), "Write `<details>` or ``[a](figures/b.yaml)``."):
+            self.write_text(f"Before.\n\n{text}\n\nLast.\n")
+            run = self.run_orrery("guide", "timeouts")
+            self.assertEqual((run.returncode, run.stderr), (0, ""), text)
+            self.assertEqual("<details>" in run.stdout, "<!--" not in text, text)
+            self.assertNotIn("Note", run.stdout)
+
+    def test_a_figure_can_be_written_in_several_ways(self):
+        for line in (">[A crash.](figures/crash.yaml)", "> [A crash](./figures/crash.yaml).", "  >  [A crash](figures/crash.yaml) "):
+            self.write_text(f"Before.\n\n{line}\n")
+            self.assertIn("figures: 1", self.run_orrery("guide", "timeouts", "--headless").stdout, line)
+
+    def test_markdown_that_cannot_work_gets_an_error_with_its_line(self):
+        for text, message in (("<details><summary>Open</summary>", "has no </details>"),
+                              ("</details>", "has no <details>"),
+                              ("> <details><summary>A</summary>B</details>", "block quote"),
+                              ("<details><summary>A\n\n</details>", "needs a </summary>"),
+                              ("<!-- Unfinished", "needs a -->"),
+                              ("```", "no closing fence"),
+                              ("See [the crash](figures/crash.yaml).", "alone on its line"),
+                              ("[Raft](../rafts/guide.md#elections)", "no such guide"),
+                              ("[1]: ../raft/chapters/nothing.yaml", "no such chapter")):
+            self.write_text(f"Before.\n\n{text}\n")
+            run = self.run_orrery("guide", "timeouts", "--headless")
+            self.assertEqual(run.returncode, 1, text)
+            self.assertRegex(run.stderr, rf"guide\.md:3:1: .*{message}")
+
+    def test_a_folded_figure_is_an_error_and_exposes_no_answer(self):
+        self.write_text("<details><summary>Answer</summary>\n\n> [A crash.](figures/crash.yaml)\n\nFolded.\n\n</details>\n\nLast.\n")
+        run = self.run_orrery("guide", "timeouts")
+        self.assertRegex(run.stderr, r"guide\.md:3:1: a figure cannot be folded")
+        self.assertRegex(run.stdout, r"(?s)Last\..*## Notes.*Folded\.")
+
+    def test_no_character_is_lost_silently(self):
+        for content, message in (("One.\n\n5–10 µs\n".encode("cp1252"), "3:1: .*save the file as UTF-8"),
+                                 ("One.\n".encode("utf-16-le"), "1:1: .*save the file as UTF-8"),
+                                 (b"One.\n" * 60000, "1:1: .*too large")):
+            (self.folder / "guide.md").write_bytes(content)
+            self.assertRegex(self.run_orrery("guide", "timeouts", "--headless").stderr, rf"guide\.md:{message}")
+
+    def test_a_figure_can_name_only_what_the_page_can_draw(self):
+        self.write_figure("drawing: NoSuchDrawing\ncaptions: [One.]\n")
+        self.assertRegex(self.run_orrery("guide", "timeouts", "--headless").stderr, r"crash\.yaml:1:\d+: there is no drawing")
+        self.write_figure(EXAMPLE.replace("stage: sequence", "stage: heartbeat").replace("name: steady,", "name: steady, show: [nothing],"))
+        self.assertRegex(self.run_orrery("guide", "timeouts", "--headless").stderr, r"crash\.yaml:7:\d+: .*no part 'nothing'")
+
+    def test_a_guide_without_a_lab_can_be_named_by_its_folder(self):
+        self.assertIn("figures: 1", orrery("guide", f"{self.folder}/", "--headless").stdout)
+
     def test_a_false_claim_fails_at_any_value_of_the_slider(self):
         self.expect_error('check: "{verdict - heard} > 200 ms"', 'check: "{verdict - heard} < 600 ms"', "650 ms: .*the caption claims")
 
@@ -109,6 +170,17 @@ class Rules(unittest.TestCase):
         self.expect_error("start: 450", "start: 300", "start is '300'")
         self.expect_error("stage: sequence", "stage: sequence\npuzzle: first", "exactly one of")
         self.expect_error("stage: sequence", "stag: sequence", "stag")
+
+    def test_a_partition_can_name_one_side(self):
+        for command in ("partition n2", "isolate n2"):
+            self.write_figure(EXAMPLE.replace("kill n2", command))
+            self.assertEqual(self.run_orrery("guide", "timeouts", "--headless").stderr, "")
+
+    def test_a_list_of_kinds_is_never_cut_silently(self):
+        for protocol, kind, ending in (("quorum", "quorum.Nothing", r"Answered(, \w+)*\n"),
+                                       ("kafka", "nothing", r"\w and \d+ more, which docs/reference lists\n")):
+            self.write_figure(f"groups: [{{protocol: {protocol}, count: 3}}]\nbeats: [{{until: [{{event: {kind}}}]}}]\n")
+            self.assertRegex(self.run_orrery("guide", "timeouts", "--headless").stderr, ending)
 
     def test_the_work_of_a_figure_is_bounded(self):
         self.expect_error("[250, 450, 650]", str([450 + i for i in range(13)]), "the limit is 12")
@@ -187,9 +259,9 @@ beats:
     def test_files_saved_on_windows_give_the_same_text(self):
         expected = self.run_orrery("guide", "timeouts").stdout
         originals = {file: file.read_text() for file in self.folder.rglob("*.*")}
-        for encoding in ("utf-8-sig", "utf-16"):
+        for encoding, line_end in (("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("utf-8", "\r")):
             for file, text in originals.items():
-                file.write_bytes(text.replace("\n", "\r\n").encode(encoding))
+                file.write_bytes(text.replace("\n", line_end).encode(encoding))
             self.assertEqual(self.run_orrery("guide", "timeouts").stdout, expected, encoding)
 
     def test_control_characters_never_reach_the_terminal(self):

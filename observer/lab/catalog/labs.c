@@ -13,11 +13,13 @@
 #include "storage/files.h"
 #include "timeline/schema/text.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 static struct found_lab registered;
+static bool registered_is_guide; /* Its folder has no lab. */
 
 bool lab_name_ok(const char *name)
 {
@@ -98,7 +100,9 @@ bool labs_open(struct labs *s, char *why, size_t why_size)
 {
     const char *search_path = getenv("ORRERY_LABS");
     *s = (struct labs){.n = 0};
-    if (*registered.name)
+    if (*registered.name && registered_is_guide)
+        s->guides[s->n_guides++] = registered;
+    else if (*registered.name)
         s->labs[s->n++] = registered;
     while (search_path && *search_path) {
         size_t length = strcspn(search_path, ":");
@@ -108,7 +112,7 @@ bool labs_open(struct labs *s, char *why, size_t why_size)
             return false;
         search_path += length + (search_path[length] == ':');
     }
-    bool own = s->n > (*registered.name != 0);
+    bool own = s->n > (*registered.name && !registered_is_guide);
     if (!add_built_in(s, why, why_size) && !own)
         return false;
     qsort(s->labs, s->n, sizeof *s->labs, compare_names);
@@ -131,6 +135,23 @@ void labs_register_path(const char *path, const char *name)
     char chapter[LAB_NAME_MAX];
     chapter_split(name, registered.name);
     locate_core(path, registered.path, chapter);
+    registered_is_guide = false;
+}
+
+const char *labs_register_lone_guide(const char *folder)
+{
+    char real[PATH_MAX];
+    struct found_lab found;
+    char *slash = file_resolve(folder, real, sizeof real) ? strrchr(real, '/') : NULL;
+    if (!slash)
+        return NULL;
+    *slash = 0;
+    if (find_file(real, slash + 1, "lab.yaml", &found) ||
+        !find_file(real, slash + 1, "guide.yaml", &found))
+        return NULL;
+    registered = found;
+    registered_is_guide = true;
+    return registered.name;
 }
 
 const char *labs_run_argument(const char *name)
@@ -138,31 +159,54 @@ const char *labs_run_argument(const char *name)
     return strcmp(name, registered.name) == 0 ? registered.path : name;
 }
 
-/* Loads the guide, which must be printable UTF-8 because it is shown in terminals and sent as a
- * protobuf string. */
-void lab_load_guide(const char *lab_path, Orrery__Lab *lab)
+/* A guide is shown in terminals and sent as a protobuf string, so it must be printable UTF-8.
+ * Returns the line of the first invalid byte, or 0. */
+static uint32_t clean_guide(struct bytes text, struct buf *into)
+{
+    uint32_t line = 1, invalid_line = 0;
+    for (size_t at = 0, n; at < text.len; at += n) {
+        uint32_t point;
+        bool valid;
+        n = text_next(bytes_of(text.base + at, text.len - at), &point, &valid);
+        const bool is_lone_cr = point == '\r' && (at + 1 == text.len || text.base[at + 1] != '\n');
+        if (point == '\n' || is_lone_cr) {
+            buf_append(into, bytes_str("\n"));
+            line++;
+        } else if (!valid || point == 0) {
+            buf_append(into, bytes_str("\ufffd"));
+            invalid_line = invalid_line ? invalid_line : line;
+        } else if (point == '\t' || text_printable(bytes_of(text.base + at, n))) {
+            buf_append(into, bytes_of(text.base + at, n));
+        }
+    }
+    buf_append(into, bytes_of("", 1));
+    return invalid_line;
+}
+
+bool lab_load_guide(const char *lab_path, Orrery__Lab *lab, char *why, size_t why_size)
 {
     const char *slash = strrchr(lab_path, '/'), *name = slash ? slash + 1 : lab_path;
-    char path[LAB_PATH_MAX], why[200];
+    char path[LAB_PATH_MAX];
     struct buf saved = {0}, text = {0}, clean = {0};
     snprintf(path, sizeof path, "%.*sguide.md", (int)(name - lab_path), lab_path);
     bool has_guide = strcmp(name, "lab.yaml") == 0 || strcmp(name, "guide.yaml") == 0;
-    if (has_guide && !*lab->guide && file_read(path, LAB_FILE_MAX, &saved, why, sizeof why)) {
-        saved_text_normalize(buf_bytes(&saved), &text);
-        for (struct bytes left = buf_bytes(&text); left.len > 0;) {
-            uint32_t point;
-            bool valid;
-            struct bytes letter = bytes_of(left.base, text_next(left, &point, &valid));
-            if (text_printable(letter) || *left.base == '\n' || *left.base == '\t')
-                buf_append(&clean, letter);
-            left = bytes_of(left.base + letter.len, left.len - letter.len);
-        }
-        buf_append(&clean, bytes_of("", 1));
-        message_set_text(&lab->guide, (const char *)clean.base);
-    }
+    if (!has_guide || *lab->guide || !file_is_there(path))
+        return true;
+    bool loaded = file_read(path, LAB_FILE_MAX, &saved, why, why_size);
+    saved_text_normalize(buf_bytes(&saved), &text);
+    const uint32_t invalid_line = clean_guide(buf_bytes(&text), &clean);
+    message_set_text(&lab->guide, (const char *)clean.base);
+    if (saved.len > LAB_FILE_MAX)
+        snprintf(why, why_size, "%s:1:1: the file is too large: the limit is %d bytes", path,
+                 LAB_FILE_MAX);
+    else if (invalid_line)
+        snprintf(why, why_size, "%s:%u:1: this line is not valid UTF-8: save the file as UTF-8",
+                 path, invalid_line);
+    loaded = loaded && saved.len <= LAB_FILE_MAX && !invalid_line;
     buf_free(&saved);
     buf_free(&text);
     buf_free(&clean);
+    return loaded;
 }
 
 static bool read_part(const char *path, const Orrery__Lab *core, const char *name,
@@ -183,7 +227,7 @@ static bool read_and_lint(const char *path, const char *chapter, const struct ta
 {
     if (!lab_read_file(file, path, why, why_size))
         return false;
-    if (!chapter && wish->linked)
+    if (wish->linked) /* A chapter inherits the revision too. */
         chapter_revert_core(path, file->lab, wish->linked->revision);
     if (chapter && file->n_faults == 0) {
         struct lab_file core = *file;
@@ -267,7 +311,7 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
         chapter = name;
     if (!read_and_lint(core, chapter, &(struct task_selection){0}, file, why, why_size))
         return false;
-    lab_load_guide(core, file->lab);
+    (void)lab_load_guide(core, file->lab, NULL, 0);
     if (file->n_faults == 0 && labs_open(&s, none, sizeof none)) {
         if (!chapter)
             check_name_matches_folder(file, &s, core);
@@ -313,7 +357,7 @@ bool labs_read_to_play(const struct labs *s, const char *name, const struct task
 {
     const char *core = read_lab_by_name(s, name, wish, file, why, why_size);
     if (core)
-        lab_load_guide(core, file->lab);
+        (void)lab_load_guide(core, file->lab, NULL, 0);
     return core != NULL;
 }
 

@@ -31,8 +31,9 @@ bool labs_open(struct labs *s, char *why, size_t why_size);
 const struct found_lab *labs_find(const struct labs *s, const char *name);
 /* Like labs_find(), but also finds a guide that has no lab. */
 const struct found_lab *labs_find_guide(const struct labs *s, const char *name);
-/* Reads the guide.md beside `lab_path` into `lab`, if there is one. */
-void lab_load_guide(const char *lab_path, Orrery__Lab *lab);
+/* Reads the guide.md beside `lab_path` into `lab`, if there is one. If it is unreadable, too large
+ * or not UTF-8, returns false and sets `why`, and `lab` gets the part that could be read. */
+bool lab_load_guide(const char *lab_path, Orrery__Lab *lab, char *why, size_t why_size);
 /* Reads and lints LAB or LAB/CHAPTER. Returns false and sets `why` if the file is unreadable. Lint
  * errors are stored in `file`, which the caller must always free with lab_file_free(). */
 bool labs_read(const struct labs *s, const char *name, struct lab_file *file, char *why,
@@ -50,6 +51,9 @@ bool lab_file_load(const char *path, const char *chapter, struct lab_file *file,
 
 /* Makes labs_open() list this file, in place of any other lab with the same name. */
 void labs_register_path(const char *path, const char *name);
+/* Does the same for a folder that holds a guide but no lab, and returns the guide's name. Returns
+ * NULL for any other path. */
+const char *labs_register_lone_guide(const char *folder);
 /* Returns the argument that `orrery run` needs for this lab: its registered path, or its name. */
 const char *labs_run_argument(const char *name);
 

@@ -11,8 +11,18 @@ enum { FIGURE_EVENTS_MAX = 100000, FIGURE_BYTES_MAX = 12 << 20, FIGURE_SECONDS_M
 /* The page's sequence diagram forgets the oldest events of a longer run. */
 enum { SEQUENCE_EVENTS_MAX = 20000 };
 
-/* `typed` is the reader's text for a figure that has a text box, or else empty. Never returns NULL.
- * The caller frees the result. */
+struct figure_player;
+
+/* `typed` is the reader's text for a figure that has a text box, or else empty. A figure that
+ * cannot be read is over at once, and its result is the error. */
+struct figure_player *figure_start(const char *guide, const char *figure, const char *typed);
+/* Plays until the figure is over or now_awake() passes the deadline, which never affects the
+ * result. Returns true if it is over. */
+bool figure_play(struct figure_player *p, uint64_t deadline_ns);
+/* Frees the player. The caller frees the result, which is complete only if the figure was over. */
+Orrery__PlayedFigure *figure_end(struct figure_player *p);
+
+/* Does all three without a deadline. */
 Orrery__PlayedFigure *guide_play_figure(const char *guide, const char *figure, const char *typed);
 
 #endif

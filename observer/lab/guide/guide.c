@@ -3,6 +3,7 @@
 #include "base/must.h"
 #include "cluster/wrap.h"
 #include "lab/file/message.h"
+#include "lab/guide/markdown.h"
 #include "lab/text/caption.h"
 #include "storage/files.h"
 
@@ -130,65 +131,6 @@ Orrery__Lab *guide_read_settings(const struct found_lab *found, char *why, size_
 
 /* --- guide.md --- */
 
-static char *copy_bytes(struct bytes text)
-{
-    return memcpy(must_alloc(text.len + 1, 1), text.base, text.len);
-}
-
-static Orrery__GuideBlock *add_block(Orrery__Guide *guide, struct bytes text, uint32_t line)
-{
-    Orrery__GuideBlock *block = must_alloc(1, sizeof *block);
-    orrery__guide_block__init(block);
-    block->text = copy_bytes(text);
-    block->line = line;
-    MESSAGE_APPEND(guide, blocks, block);
-    return block;
-}
-
-/* A figure is a line of the form "> [TITLE](figures/NAME.yaml)". */
-static bool parse_figure(struct bytes line, struct bytes *title, struct bytes *name)
-{
-    static const char start[] = "> [", middle[] = "](figures/", end[] = ".yaml)";
-    while (line.len && strchr(" \t", line.base[line.len - 1]))
-        line.len--;
-    const uint8_t *link = memmem(line.base, line.len, middle, strlen(middle));
-    if (!link || memcmp(line.base, start, strlen(start)) != 0)
-        return false;
-    const uint8_t *file = link + strlen(middle), *suffix = line.base + line.len - strlen(end);
-    if (suffix <= file || memcmp(suffix, end, strlen(end)) != 0)
-        return false;
-    *title = bytes_of(line.base + strlen(start), (size_t)(link - line.base) - strlen(start));
-    *name = bytes_of(file, (size_t)(suffix - file));
-    return true;
-}
-
-static void add_prose(Orrery__Guide *guide, const char *from, const char *to, uint32_t line)
-{
-    if (from + strspn(from, " \t\n") < to)
-        add_block(guide, bytes_of(from, (size_t)(to - from)), line);
-}
-
-static void split_into_blocks(const char *text, Orrery__Guide *guide)
-{
-    const char *prose = text, *at = text;
-    uint32_t prose_line = 1;
-    bool in_code = false;
-    for (uint32_t line = 1; *at; line++) {
-        struct bytes title, name;
-        size_t length = strcspn(at, "\n");
-        const char *next = at + length + (at[length] == '\n');
-        in_code ^= strncmp(at, "```", 3) == 0;
-        if (!in_code && parse_figure(bytes_of(at, length), &title, &name)) {
-            add_prose(guide, prose, at, prose_line);
-            add_block(guide, title, line)->figure = copy_bytes(name);
-            prose = next;
-            prose_line = line + 1;
-        }
-        at = next;
-    }
-    add_prose(guide, prose, at, prose_line);
-}
-
 /* Returns the line of the first figure beyond the limit, or 0. */
 static uint32_t find_excess_figure(const Orrery__Guide *guide)
 {
@@ -199,29 +141,97 @@ static uint32_t find_excess_figure(const Orrery__Guide *guide)
     return 0;
 }
 
-Orrery__Guide *guide_read(const char *name, char *why, size_t why_size)
+static Orrery__Guide *read_guide(const struct found_lab *found,
+                                 const struct markdown_reader *reader, char *why, size_t why_size)
 {
-    struct found_lab found;
-    Orrery__Lab *lab =
-        guide_find(name, &found, why, why_size) ? guide_read_settings(&found, why, why_size) : NULL;
-    if (!lab)
+    Orrery__Lab *lab = guide_read_settings(found, why, why_size);
+    if (!lab || !lab_load_guide(found->path, lab, why, why_size)) {
+        orrery__lab__free_unpacked(lab, NULL);
         return NULL;
-    lab_load_guide(found.path, lab);
+    }
     Orrery__Guide *guide = must_alloc(1, sizeof *guide);
     orrery__guide__init(guide);
     guide->name = must_copy(lab->name);
     guide->title = must_copy(lab->title);
     for (size_t i = 0; i < lab->n_terms; i++)
         MESSAGE_APPEND(guide, terms, message_copy(&lab->terms[i]->base));
-    split_into_blocks(lab->guide, guide);
+    markdown_split(lab->guide, guide, reader);
     orrery__lab__free_unpacked(lab, NULL);
     const uint32_t excess = find_excess_figure(guide);
     if (!excess)
         return guide;
     char path[LAB_PATH_MAX];
-    path_beside(found.path, "guide.md", path);
+    path_beside(found->path, "guide.md", path);
     (void)snprintf(why, why_size, "%s:%u:1: a guide can have at most %d figures", path, excess,
                    GUIDE_FIGURES_MAX);
     orrery__guide__free_unpacked(guide, NULL);
     return NULL;
+}
+
+Orrery__Guide *guide_read(const char *name, char *why, size_t why_size)
+{
+    struct found_lab found;
+    return guide_find(name, &found, why, why_size) ? read_guide(&found, NULL, why, why_size) : NULL;
+}
+
+/* --- checking the text --- */
+
+struct text_check {
+    struct found_lab found;
+    struct buf *errors;
+};
+
+static void add_error(void *ctx, uint32_t line, const char *message)
+{
+    const struct text_check *check = ctx;
+    char path[LAB_PATH_MAX];
+    path_beside(check->found.path, "guide.md", path);
+    buf_printf(check->errors, "%s:%u:1: %s\n", path, line, message);
+}
+
+size_t guide_parse_link(const char *destination, const char *own, struct guide_link *into)
+{
+    int start = 0, length = 0;
+    (void)sscanf(destination, "../%39[a-z0-9-]/%n", into->lab, &start);
+    if (!start) {
+        (void)snprintf(into->lab, sizeof into->lab, "%s", own);
+        start = strncmp(destination, "./", 2) == 0 ? 2 : 0;
+    }
+    (void)sscanf(destination + start, "chapters/%39[a-z0-9-].yaml%n", into->chapter, &length);
+    if (!length) {
+        *into->chapter = 0;
+        (void)sscanf(destination + start, "guide.md%n", &length);
+    }
+    return length ? (size_t)(start + length) : 0;
+}
+
+/* The page opens these two kinds of link itself. For any other file, it shows the path. */
+static void check_link(void *ctx, uint32_t line, const char *destination)
+{
+    const struct text_check *check = ctx;
+    struct guide_link link;
+    char why[1600], name[sizeof link];
+    if (!guide_parse_link(destination, check->found.name, &link))
+        return;
+    struct labs *labs = must_alloc(1, sizeof *labs);
+    struct lab_file file = {0};
+    (void)snprintf(name, sizeof name, "%s/%s", link.lab, link.chapter);
+    if (!labs_open(labs, why, sizeof why) ||
+        !(*link.chapter ? labs_read(labs, name, &file, why, sizeof why)
+                        : labs_find_guide(labs, link.lab) != NULL)) {
+        (void)snprintf(why, sizeof why, "the link to %s leads nowhere: there is no such %s",
+                       destination, *link.chapter ? "chapter" : "guide");
+        add_error(ctx, line, why);
+    }
+    lab_file_free(&file);
+    free(labs);
+}
+
+Orrery__Guide *guide_read_checked(const char *name, struct buf *errors, char *why, size_t why_size)
+{
+    struct text_check check = {.errors = errors};
+    const struct markdown_reader reader = {add_error, check_link, &check};
+    return guide_find(name, &check.found, why, why_size)
+               ? read_guide(&check.found, &reader, why, why_size)
+               : NULL;
 }

@@ -18,6 +18,18 @@ Orrery__Lab *guide_read_settings(const struct found_lab *found, char *why, size_
 /* Returns the guide, divided into prose and figures, or NULL with the reason in `why`. */
 Orrery__Guide *guide_read(const char *name, char *why, size_t why_size);
 
+/* Also appends a line to `errors` for each place where the text cannot work as it was written. */
+Orrery__Guide *guide_read_checked(const char *name, struct buf *errors, char *why, size_t why_size);
+
+struct guide_link {
+    char lab[LAB_NAME_MAX];
+    char chapter[LAB_NAME_MAX]; /* It is empty in a link to the lab's guide. */
+};
+
+/* If a link's destination in the guide `own` starts with the path of a guide or a chapter, returns
+ * the length of that path. Otherwise, returns 0. */
+size_t guide_parse_link(const char *destination, const char *own, struct guide_link *into);
+
 /* Finds a guide by its name. On failure, returns false and sets `why`. */
 bool guide_find(const char *name, struct found_lab *into, char *why, size_t why_size);
 

@@ -49,6 +49,16 @@ describe('a guide', () => {
             expect(html(text)).toBe('<article><p>label</p></article>');
     });
 
+    it('gives the path of a file that the page cannot open', () => {
+        const { body } = render(Markdown, { props: { text: '[the notes](../../notes.pdf)', hrefOf: () => undefined } });
+        expect(body.replace(/<!--.*?-->/g, '')).toContain('the notes (<code>notes.pdf</code>)');
+    });
+
+    it('keeps a fold inside another one folded', () => {
+        const fold = (text: string) => `<details><summary>S</summary>\n\n${text}\n\n</details>`;
+        expect(html(`${fold(`${fold('a')}\n\nb`)}\n\nc`)).toMatch(/<p>a<\/p><\/details><p>b<\/p><\/details><p>c<\/p>/);
+    });
+
     it('links to an image instead of loading it', () => {
         expect(tagsOf('![plot](https://example.org/plot.png)')).toEqual(['article', 'p', 'a']);
     });

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { create } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import { readWeek } from '../scripts/semester.mjs';
 import { listParts } from '../src/guide/article/sections';
 import { keyPoints, listSlides } from '../src/guide/slides/slides';
 import { GuideBlockSchema } from '../src/wire/gen/guide_pb';
@@ -40,6 +41,23 @@ describe('the slides of a guide', () => {
         ]);
     });
 
+    it('keep what follows a bold number that has no folded answer', () => {
+        const slides = slidesOf('## The `commit` rule\n\n**1. Prepare.** First.\n\n> A rule.\n\n| a |\n|---|\n| b |');
+        expect(slides.slice(1)).toMatchObject([
+            { kind: 'text', heading: 'The commit rule', anchor: 'the-commit-rule' },
+            { kind: 'text', text: expect.stringContaining('| b |') },
+        ]);
+    });
+
+    it('take nothing from inside a fold, and resolve a reference link that has a title', () => {
+        const fold = '<details><summary>S</summary>\n\n## Hidden\n\n> Secret.\n\n</details>';
+        const blocks = [`## A\n\n${fold}\n\nSee [this][1].`, '[1]: https://example.org "Title"'];
+        expect(JSON.stringify(slidesOf(...blocks))).not.toMatch(/Hidden|Secret/);
+        expect(listParts(blocks.map((text) => create(GuideBlockSchema, { text })))[1]).toMatchObject({
+            text: expect.stringContaining('[1]: <https://example.org>'),
+        });
+    });
+
     it('show rules and questions, and leave out a section that has only prose', () => {
         const answer = '<details><summary>Show</summary>\n\n**Because it is the answer.**\n\n</details>';
         const slides = slidesOf(
@@ -54,6 +72,24 @@ describe('the slides of a guide', () => {
                 answer: expect.stringContaining('Because'),
             },
         ]);
+    });
+});
+
+describe("a week's problem set", () => {
+    it('can use any YAML that the command line reads', () => {
+        const lines = [
+            "title: 'Week 1' # A comment",
+            'items:',
+            '  - walkthrough: clocks',
+            '  - {points: 2.5, programming: echo, partial: [{through: calm, points: 1}]}',
+        ];
+        expect(readWeek(lines.join('\r\n'))).toMatchObject({
+            title: 'Week 1',
+            items: [
+                { kind: 'walkthrough', name: 'clocks', points: 1 },
+                { kind: 'programming', name: 'echo', points: 2.5, milestones: [{ through: 'calm', points: 1 }] },
+            ],
+        });
     });
 });
 

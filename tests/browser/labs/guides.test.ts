@@ -32,6 +32,17 @@ const teacherFiles = {
 const labs = mkdtempSync(join(tmpdir(), 'orrery-guides-'));
 mkdirSync(join(labs, 'timeouts/figures'), { recursive: true });
 for (const [name, text] of Object.entries(teacherFiles)) writeFileSync(join(labs, 'timeouts', name), text);
+// This figure computes for minutes before it reaches any limit.
+const training = `stage: attention
+groups: [{protocol: attention, settings: [every_ms=1]}]
+beats: [{do: do n1 learn 100000, within_ms: 1800000, until: [{event: exit, as: e}], tell: [{of: e, say: Done.}]}]`;
+const trainingFiles = {
+    'guide.yaml': 'title: Training\n',
+    'figures/train.yaml': training,
+    'guide.md': '## `a` &lt; b\n\nR&amp;D &copy; `&amp;` &lt;img&gt;\n\n> [Training.](figures/train.yaml)',
+};
+mkdirSync(join(labs, 'training/figures'), { recursive: true });
+for (const [name, text] of Object.entries(trainingFiles)) writeFileSync(join(labs, 'training', name), text);
 
 process.env.ORRERY_LABS = labs;
 const own = await ownObserver();
@@ -144,6 +155,18 @@ describe('the built-in guides', () => {
 });
 
 describe('a teacher’s guide', () => {
+    it('decodes entities, and its long computation does not block another reader', async () => {
+        const [slow, other] = [await open(browser, desk, 'light'), await open(browser, desk, 'light')];
+        await visit(slow.page, own.address, '#/guide/training');
+        await slow.page.getByRole('heading', { name: 'a < b' }).waitFor();
+        await slow.page.getByText('R&D © &amp; <img>').waitFor();
+        await visit(other.page, own.address, '#/guide/timeouts');
+        await loadedFigures(other.page);
+        expect(await slow.page.locator('figure[aria-busy=true]').count()).toBe(1);
+        await slow.page.close();
+        expect(other.complaints).toEqual([]);
+    });
+
     it('works by keyboard, hides only the spoiler, and keeps its text as text', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, own.address, '#/guide/timeouts');

@@ -3,6 +3,7 @@
     import { Lexer, type Token } from 'marked';
     import type { Snippet } from 'svelte';
     import { withFolds } from './folds';
+    import { decodeEntities, plainText } from './plain-text';
 
     interface Props {
         text: string;
@@ -12,6 +13,8 @@
     }
     let { text, code = plain, emphasis, hrefOf }: Props = $props();
     const isWebUrl = (href: string): boolean => /^https?:\/\//i.test(href);
+    /* The page cannot open other files, so it tells the reader where they are. */
+    const pathOf = (href: string): string => href.replace(/^mailto:|^(\.\.?\/)+/, '');
 </script>
 
 {#snippet plain(source: string)}{source}{/snippet}
@@ -21,6 +24,8 @@
         <a class="lnk" {href} target="_blank" rel="noopener noreferrer">{@render content(label)}</a>
     {:else if hrefOf?.(href)}
         <a class="lnk" href={hrefOf(href)}>{@render content(label)}</a>
+    {:else if hrefOf && !plainText(label).includes(pathOf(href))}
+        {@render content(label)} (<code>{pathOf(href)}</code>)
     {:else}
         {@render content(label)}
     {/if}
@@ -33,9 +38,9 @@
         {:else if token.type === 'paragraph'}
             <p>{@render content(token.tokens)}</p>
         {:else if token.type === 'fold'}
-            <details><summary>{token.summary}</summary>{@render content(token.tokens)}</details>
+            <details><summary>{decodeEntities(token.summary)}</summary>{@render content(token.tokens)}</details>
         {:else if token.type === 'em' && emphasis && token.tokens.every(({ type }) => type === 'text')}
-            <em>{@render emphasis(token.text)}</em>
+            <em>{@render emphasis(decodeEntities(token.text))}</em>
         {:else if token.type === 'blockquote' || token.type === 'strong' || token.type === 'em' || token.type === 'del'}
             <svelte:element this={token.type}>{@render content(token.tokens)}</svelte:element>
         {:else if token.type === 'list'}
@@ -64,14 +69,16 @@
         {:else if token.type === 'codespan'}
             <code>{@render code(token.text)}</code>
         {:else if token.type === 'link'}
-            {@render link(token.href, token.tokens)}
+            {@render link(decodeEntities(token.href), token.tokens)}
         {:else if token.type === 'image'}
             {@render link(token.href, [{ type: 'text', raw: token.text, text: token.text }])}
         {:else if token.type === 'hr' || token.type === 'br'}
             <svelte:element this={token.type} />
         {:else if token.type === 'text' && token.tokens}
             {@render content(token.tokens)}
-        {:else if token.type === 'text' || token.type === 'escape' || token.type === 'html'}
+        {:else if token.type === 'text'}
+            {decodeEntities(token.text)}
+        {:else if token.type === 'escape' || token.type === 'html'}
             {token.text}
         {/if}
     {/each}

@@ -10,16 +10,21 @@ export interface Fold {
     tokens: Token[];
 }
 
-/** Gathers the tokens between <details><summary>...</summary> and </details> into one. */
+/** The observer rewrites every fold of a guide to use these two tags, each between blank lines. */
+export const foldSummary = (token: Token): string | undefined =>
+    token.type === 'html' ? /^<details><summary>(.+)<\/summary>$/.exec(token.raw.trim())?.[1] : undefined;
+export const isFoldEnd = (token: Token): boolean => token.type === 'html' && token.raw.trim() === '</details>';
+
+/** Gathers the tokens of each outermost fold into one. */
 export function withFolds(tokens: readonly Token[]): (MarkedToken | Fold)[] {
     const result: (MarkedToken | Fold)[] = [];
-    let open: Fold | undefined;
+    let folded: Token[] = [];
+    let depth = 0;
     for (const token of tokens as MarkedToken[]) {
-        const html = token.type === 'html' ? token.text.trim() : '';
-        const summary = /^<details><summary>([^<]+)<\/summary>$/.exec(html)?.[1];
-        if (summary && !open) result.push((open = { type: 'fold', summary, tokens: [] }));
-        else if (open && html === '</details>') open = undefined;
-        else if (html !== spoilerMark) (open?.tokens ?? result).push(token);
+        const summary = foldSummary(token);
+        if (summary && depth++ === 0) result.push({ type: 'fold', summary, tokens: (folded = []) });
+        else if (depth > 0 && isFoldEnd(token) && --depth === 0) continue;
+        else if (token.type !== 'html' || token.text.trim() !== spoilerMark) (depth > 0 ? folded : result).push(token);
     }
     return result;
 }

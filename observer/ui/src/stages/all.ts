@@ -16,4 +16,5 @@ export function findStage(stage: string, protocol: string): Parts<unknown> {
     return stages.get(stage) ?? stages.get(protocolStage ?? '') ?? (plain as Parts<unknown>);
 }
 
+export const stageNames = [...stages.keys()].sort();
 export const hasStage = (name: string): boolean => stages.has(name);

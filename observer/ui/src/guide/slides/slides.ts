@@ -1,7 +1,8 @@
 // Derives a lecture's slides from a guide, so that nobody maintains a second text.
-import { Lexer, type MarkedToken } from 'marked';
+import { Lexer, type MarkedToken, type Token } from 'marked';
 import type { FigurePart, Part } from '../article/sections';
 import { withFolds } from '../folds';
+import { plainText } from '../plain-text';
 
 type Body =
     | { kind: 'heading'; points: string[] }
@@ -16,6 +17,8 @@ export type Slide = Body & { heading: string; anchor: string };
 const shortestPoint = 4; // Fewer bold words are a label, such as the name of a button.
 const sentenceGap = /(?<=[.?!]["”)*]*)\s+(?=[^a-z])/g;
 const questionStart = /^\*\*\d+\./;
+
+const sourceOf = (tokens: Token[]): string => tokens.map(({ raw }) => raw).join('');
 
 /** Returns the sentences of a paragraph in which the author has put a statement in bold. */
 export function keyPoints(paragraph: string): string[] {
@@ -56,23 +59,30 @@ class Deck {
         else this.add({ kind: 'points', points });
     }
 
+    /** A paragraph that starts with a bold number is a question only if a folded answer follows. */
     addProse(text: string): void {
-        let question = '';
+        let question: MarkedToken[] = [];
+        const addAsProse = (): void => question.splice(0).forEach((token) => this.addBlock(token));
         for (const token of withFolds(Lexer.lex(text))) {
             if (token.type === 'fold') {
-                const answer = token.tokens.map(({ raw }) => raw).join('');
-                if (question) this.add({ kind: 'question', text: question, answer });
-                question = '';
-            } else if (questionStart.test(token.raw)) question = token.raw;
-            else if (question) question += token.raw;
+                const answer = sourceOf(token.tokens);
+                if (question.length > 0) this.add({ kind: 'question', text: sourceOf(question), answer });
+                question = [];
+                continue;
+            }
+            const startsQuestion = questionStart.test(token.raw);
+            if (startsQuestion || token.type === 'heading') addAsProse();
+            if (startsQuestion || question.length > 0) question.push(token);
             else this.addBlock(token);
         }
+        addAsProse();
     }
 
     private addBlock(token: MarkedToken): void {
         if (token.type === 'blockquote' || token.type === 'table') this.add({ kind: 'text', text: token.raw });
         else if (token.type === 'paragraph') this.addPoints(keyPoints(token.text));
-        else if (token.type === 'heading' && token.depth > 2) this.startSection(token.text, this.section.anchor);
+        else if (token.type === 'heading' && token.depth > 2)
+            this.startSection(plainText(token.tokens), this.section.anchor);
     }
 }
 
