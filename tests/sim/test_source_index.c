@@ -19,18 +19,18 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { SEED = 3, SAMPLES_PER_KIND = 12, KINDS = 64 };
+enum { SEED = 3, SEED_WITH_NO_VOTE = 10, SAMPLES_PER_KIND = 12, KINDS = 64 };
 
-static struct timeline *simulate(const char *protocol, uint32_t edition)
+static struct timeline *simulate(const char *protocol, uint64_t seed)
 {
     char path[] = "/tmp/orrery-source-XXXXXX", why[300];
-    struct trial_wish wish = {.protocol = protocol, .seconds = 5, .edition = edition};
+    struct trial_wish wish = {.protocol = protocol, .seconds = 5};
     struct trial_watch watch = {.recording = path};
     struct trial trial;
     struct outcome outcome;
     assert_int_equal(close(mkstemp(path)), 0);
     assert_int_equal(unlink(path), 0);
-    assert_true(trial_draw(&trial, SEED, &wish, why, sizeof why));
+    assert_true(trial_draw(&trial, seed, &wish, why, sizeof why));
     assert_int_equal(trial_run(&trial, &watch, &outcome, why, sizeof why), 0);
     trial_free(&trial);
     struct timeline *t = timeline_open(path, why, sizeof why);
@@ -147,7 +147,7 @@ static void simulated_events_lead_to_specific_functions(void **state)
     (void)state;
     for (uint32_t i = 0; registry_at(i); i++) {
         const char *protocol = registry_at(i)->name;
-        struct timeline *t = simulate(protocol, EDITION);
+        struct timeline *t = simulate(protocol, SEED);
         problems += count_invalid_patterns(t, protocol);
         problems += count_unexplained_events(t, protocol, ORRERY__EVENT__BODY_TRACE);
         problems += count_unexplained_events(t, protocol, ORRERY__EVENT__BODY_MOVE);
@@ -159,7 +159,7 @@ static void simulated_events_lead_to_specific_functions(void **state)
 
 static void only_a_yes_vote_leads_to_vote_yes(void **state)
 {
-    struct timeline *t = simulate("twopc", 0);
+    struct timeline *t = simulate("twopc", SEED_WITH_NO_VOTE);
     const struct schema_type *voted = schema_find(timeline_schema(t), "twopc.Voted");
     int yes_votes = 0, other_votes = 0;
     struct entry e;
