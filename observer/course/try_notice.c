@@ -236,7 +236,11 @@ static void describe_delay_fault(const char *command, struct buf *into)
         buf_printf(into, "duplicate some messages and delay the copies");
     else if (strstr(command, "--duplicate 100%"))
         buf_printf(into, "deliver each message to %.*s twice", (int)strcspn(nodes, " "), nodes);
-    else if (!punctual)
+    else if (strstr(command, " all --one-way --delay "))
+        buf_printf(into, "%s the messages from %.*s",
+                   strstr(command, "--delay 0") ? "release" : "hold back",
+                   (int)strcspn(command + 5, " "), command + 5);
+    else if (!punctual || strstr(command, "--delay 0"))
         buf_printf(into, "deliver the delayed messages to %.*s", (int)strcspn(nodes, " "), nodes);
     else
         buf_printf(into, "delay %ld%% of the messages%s by %ld ms",
@@ -259,6 +263,9 @@ static void describe_fault_command(const char *command, struct buf *into)
     else if (strstr(command, " --one-way --cut"))
         buf_printf(into, "drop the other nodes' messages to %.*s", (int)strcspn(command + 9, " "),
                    command + 9);
+    else if (strstr(command, " all --one-way --reorder 100%") && !strstr(command, " --delay "))
+        buf_printf(into, "let new messages from %.*s overtake the held ones",
+                   (int)strcspn(command + 5, " "), command + 5);
     else if (strstr(command, " --delay "))
         describe_delay_fault(command, into);
     else if (!describe_fault_setting(command, into))

@@ -16,10 +16,19 @@ static const struct rpc *generate_request(struct clients *c, const struct worker
                                           struct random *r, struct buf *fields)
 {
     (void)w;
-    if (random_below(r, 3) != 0)
+    /* A further write would hide any confusion between the two writes of an episode. */
+    if (random_below(r, 3) != 0 || c->writer)
         return &read;
     buf_printf(fields, ",\"value\":%" PRIu64, FIRST_VALUE + c->next_index);
     return &write;
 }
 
-const struct workload workload_register = {.timeout_ms = 1000, .generate = generate_request};
+static const struct rpc *build_rival_write(uint64_t episode, uint64_t value, struct buf *fields)
+{
+    (void)episode;
+    buf_printf(fields, ",\"value\":%" PRIu64, value);
+    return &write;
+}
+
+const struct workload workload_register = {
+    .timeout_ms = 1000, .generate = generate_request, .rival_write = build_rival_write};

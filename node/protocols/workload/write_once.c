@@ -11,6 +11,8 @@
 enum { FIRST_VALUE = 10000 };
 /* One proposal in this many goes back to the previous keys, which have usually been decided. */
 enum { LATECOMER_ODDS = 5 };
+/* Ordinary proposals use lower keys, so they do not disturb the fault interrupted-write. */
+enum { FIRST_RIVAL_KEY = 500 };
 enum { FINAL_KEYS_MAX = 1000 };
 enum { RECENT_KEYS = 1024, REPEATS_MAX = 6 };
 
@@ -51,6 +53,11 @@ static const struct rpc *generate_request(struct clients *c, const struct worker
     if (random_below(r, LATECOMER_ODDS) == 0 && key >= keys)
         key -= keys;
     return build_proposal((int64_t)key, c->next_index, fields);
+}
+
+static const struct rpc *build_rival_proposal(uint64_t episode, uint64_t value, struct buf *fields)
+{
+    return build_proposal((int64_t)(FIRST_RIVAL_KEY + episode), value, fields);
 }
 
 static void remember_key(struct write_once *s, int64_t key)
@@ -121,5 +128,6 @@ static const struct rpc *next_final_request(struct clients *c, struct worker *w,
 const struct workload workload_write_once = {.size = sizeof(struct write_once),
                                              .timeout_ms = 2000,
                                              .generate = generate_request,
+                                             .rival_write = build_rival_proposal,
                                              .completed = record_result,
                                              .final = next_final_request};

@@ -57,7 +57,8 @@ static void every_fault_is_valid_and_repaired_in_time(void **state)
         const struct nemesis_options basic = {ALL_KINDS, seed % 3 * NSEC_PER_S, seed % 5 == 0};
         const struct nemesis_options rapid = {.faults = NEMESIS_FLAPPING | NEMESIS_BRIEF_POWER,
                                               .interval = 300 * NSEC_PER_MS};
-        const struct nemesis_options o = seed % 7 == 6 ? rapid : basic;
+        const struct nemesis_options staged = {NEMESIS_INTERRUPTED_WRITE, NSEC_PER_S};
+        const struct nemesis_options o = seed % 7 == 6 ? rapid : seed % 7 == 5 ? staged : basic;
         const uint32_t nodes = sizes[seed % 8];
         struct trial t = {0};
         struct damage d = {0};
