@@ -5,6 +5,7 @@
 
 #include "base/must.h"
 #include "history/logs/delivery.h"
+#include "subjects/workload/check_reports.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -523,6 +524,48 @@ static void check_offsets(struct logs *l)
     free(done);
 }
 
+/* Returns the number of requests that the period's majority had to serve. One failure is excused,
+ * because a request can lose a race with the others. */
+static uint64_t check_majority(struct run *r, const struct period *period)
+{
+    const struct call *example = NULL;
+    uint64_t n = 0, failed = 0;
+    for (const struct call *c = r->calls; c < r->calls + r->n_calls; c++) {
+        if (!is_in_majority(period, c) || c->invoke_ns < period->begin_ns + r->reports->liveness_ns)
+            continue;
+        n++;
+        if (!call_ok(c) && failed++ == 0)
+            example = c;
+    }
+    if (failed < 2)
+        return n;
+    struct property *p =
+        property_fail(r, PROPERTY_AVAILABILITY, "a connected majority did not serve %s",
+                      counted(failed, "request").text);
+    property_explain(p,
+                     "From %s to %s, %s were running and could reach each other. After the first "
+                     "%g s, their requests still failed. A log must not depend on one particular "
+                     "node, so another node must take over if its server or owner is cut off.",
+                     phrase_time(period->begin_ns).text, phrase_time(period->end_ns).text,
+                     phrase_group(r, period, period->majority).text,
+                     (double)r->reports->liveness_ns / 1e9);
+    property_cite_event(p, period->event);
+    property_set_tracer(p, diagnose_request, example);
+    return n;
+}
+
+static void check_majorities(struct run *r)
+{
+    uint64_t n = 0;
+    for (size_t i = 0; i < r->reports->n_periods; i++) {
+        const struct period *period = &r->reports->periods[i];
+        if (period->majority && !period->healthy)
+            n += check_majority(r, period);
+    }
+    property_pass(r, PROPERTY_AVAILABILITY, n, "a connected majority kept serving requests (%s)",
+                  counted(n, "request").text);
+}
+
 void kafka_log_check(struct run *r)
 {
     struct logs l = {.r = r};
@@ -542,6 +585,8 @@ void kafka_log_check(struct run *r)
     check_records(&l);
     check_polls(&l);
     check_offsets(&l);
+    if (r->reports)
+        check_majorities(r);
     history_free(&l.h);
     words_free(&l.places);
     free(l.records);

@@ -200,13 +200,14 @@ static bool explain_small_quorum(const struct inquiry *q, const struct coordinat
 /* The following functions explain why a later operation missed the value of an earlier one. */
 
 /* Returns an append that the node's disk was still syncing when the operation completed. Returns 0
- * if there was none, or if the operation's value was already durable there. */
+ * if there was none, or if the operation's value was already durable there. It also returns 0 if no
+ * append shows a value's digits, because the value may then be on the disk in another form. */
 static uint64_t find_unsynced_append(const struct inquiry *q, const struct coordination *o,
                                      uint32_t node)
 {
     enum { LSN = 2 };
     uint64_t pending = 0, pending_lsn = 0, value_lsn = NEVER;
-    bool has_value = false;
+    bool has_value = false, shows_values = false;
     struct entry e;
     for (uint64_t i = q->first_event;
          i < o->call->complete_event && timeline_get(q->traffic.timeline, i, &e); i++) {
@@ -214,6 +215,8 @@ static uint64_t find_unsynced_append(const struct inquiry *q, const struct coord
             continue;
         const struct json *body = entry_read_disk_append(q->r, &e);
         has_value |= body && body_mentions(body, bytes_str(o->value.text));
+        for (uint32_t k = 0; body && k < q->n; k++)
+            shows_values |= body_mentions(body, bytes_str(q->all[k].value.text));
         if (e.head.body == ORRERY__EVENT__BODY_APPEND) {
             pending = i;
             pending_lsn = wire_number(e.head.payload, LSN);
@@ -225,7 +228,7 @@ static uint64_t find_unsynced_append(const struct inquiry *q, const struct coord
             pending = synced >= pending_lsn ? 0 : pending;
         }
     }
-    return pending;
+    return shows_values ? pending : 0;
 }
 
 static bool explain_unsynced(const struct inquiry *q, const struct coordination *early,
@@ -320,6 +323,30 @@ static bool explain_no_query(const struct inquiry *q, const struct coordination 
     return true;
 }
 
+/* Looks for a reason why one node may have given both conflicting writes the same version. */
+static void explain_rival_writes(const struct inquiry *q)
+{
+    const struct call *a = q->r->conflict[0].write, *b = q->r->conflict[1].write;
+    if (!a || !b || a->node != b->node)
+        return;
+    const struct call *first = a < b ? a : b, *second = a < b ? b : a;
+    const struct crash *crash =
+        run_find_crash(q->r, a->node, first->invoke_event, second->complete_event);
+    if (crash && !call_ok(first)) {
+        property_explain(q->p,
+                         "%s coordinated both writes, and it went down at %s without having "
+                         "acknowledged the first. Check that a restarted node never reuses a "
+                         "version, even one that it had sent but not stored.",
+                         phrase_node(q->r, a->node).text, phrase_time(crash->ns).text);
+        property_cite_event(q->p, crash->event);
+    } else if (second->invoke_event < first->complete_event) {
+        property_explain(q->p,
+                         "%s coordinated both writes at the same time. Check that such writes get "
+                         "different versions.",
+                         phrase_node(q->r, a->node).text);
+    }
+}
+
 static void explain_cause(const struct inquiry *q)
 {
     static bool (*const causes[])(const struct inquiry *, const struct coordination *,
@@ -341,17 +368,7 @@ static void explain_cause(const struct inquiry *q)
                   "takes a unique version above all versions in its quorum, and that a read "
                   "writes a value back with its original version. Also check how versions are "
                   "compared, because a replica must keep the higher one.");
-}
-
-static void explain_concurrent_writes(const struct inquiry *q)
-{
-    const struct call *a = q->r->conflict[0].write, *b = q->r->conflict[1].write;
-    if (a && b && a->node == b->node && a->invoke_event < b->complete_event &&
-        b->invoke_event < a->complete_event)
-        property_explain(q->p,
-                         "%s coordinated both writes at the same time. Check that such writes get "
-                         "different versions.",
-                         phrase_node(q->r, a->node).text);
+    explain_rival_writes(q);
 }
 
 void diagnose_register_conflict(struct run *r, struct property *p, struct timeline *timeline)
@@ -379,7 +396,7 @@ void diagnose_register_conflict(struct run *r, struct property *p, struct timeli
     if (complete && has_distinct_rounds(&q))
         explain_cause(&q);
     else
-        explain_concurrent_writes(&q);
+        explain_rival_writes(&q);
     for (uint32_t i = 0; i < q.n; i++) {
         property_cite_event(p, q.all[i].call->complete_event);
         for (uint32_t k = 0; k < q.all[i].n_rounds; k++)

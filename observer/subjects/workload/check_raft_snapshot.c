@@ -4,6 +4,7 @@
 #include "subjects/workload/check_reports.h"
 
 #include "base/disk_records.h"
+#include "base/hash.h"
 #include "base/must.h"
 #include "base/wire.h"
 
@@ -19,6 +20,13 @@ struct installation {
     bool written, durable;
     bool followed_up; /* A separate message to the leader may be the real acknowledgment. */
     bool finished;
+    uint64_t content; /* See hash_content(). */
+    /* The same message again during the write, and the acknowledgment that it got at once. */
+    struct {
+        uint64_t ns, answer, answer_event;
+        int64_t msg_id;
+        bool same_as_final; /* The first message got the same answer, but only after the sync. */
+    } repeat;
 };
 
 static bool mentions(struct bytes name, const char *word)
@@ -41,6 +49,17 @@ static const struct json *parse_body(struct run *r, const struct message *m)
 {
     arena_clear(&r->arena);
     return json_parse(&r->arena, m->body, 1, NULL);
+}
+
+/* Hashes a message without its IDs, which differ between retransmissions. */
+static uint64_t hash_content(const struct json *body)
+{
+    uint64_t hash = 0;
+    for (const struct json *field = body ? body->first : NULL; field; field = field->next)
+        if (!bytes_equal(field->key, bytes_str("msg_id")) &&
+            !bytes_equal(field->key, bytes_str("in_reply_to")))
+            hash = hash_bytes(hash_bytes(hash, field->key), field->raw);
+    return hash;
 }
 
 /* If several fields may be the snapshot's index, the lowest one gives the benefit of the doubt. */
@@ -89,8 +108,14 @@ static void record_receive(struct run *r, const struct entry *e, const struct me
                            struct installation *current)
 {
     struct reports *s = r->reports;
-    if (current && current->written && !current->durable)
+    if (current && current->written && !current->durable) {
+        const struct json *again = parse_body(r, m);
+        if (!current->acknowledgment && hash_content(again) == current->content) {
+            current->repeat.ns = e->head.mono_ns;
+            current->repeat.msg_id = number_or_none(json_get(again, "msg_id"));
+        }
         return;
+    }
     if (current)
         current->finished = current->durable;
     const struct json *body = names_snapshot(m->type) ? parse_body(r, m) : NULL;
@@ -103,6 +128,7 @@ static void record_receive(struct run *r, const struct entry *e, const struct me
                                       .ns = e->head.mono_ns,
                                       .msg_id = number_or_none(json_get(body, "msg_id")),
                                       .index = find_snapshot_index(body),
+                                      .content = hash_content(body),
                                       .in_burst = current && !current->written};
     s->installations =
         must_grow(s->installations, s->n_installations, s->n_installations + 1, sizeof next);
@@ -117,10 +143,21 @@ static void record_send(struct run *r, const struct entry *e, const struct messa
     const int64_t answered = number_or_none(json_get(body, "in_reply_to"));
     const bool answers =
         answered >= 0 ? answered == current->msg_id : names_snapshot(m->type) && !current->in_burst;
-    if (current->durable)
+    if (current->durable) {
         current->followed_up |= answered < 0 || answers;
-    else if (body && answers && is_acknowledgment(body, current->index))
+        current->repeat.same_as_final |=
+            answers && current->repeat.answer_event && hash_content(body) == current->repeat.answer;
+        return;
+    }
+    if (!body || !is_acknowledgment(body, current->index))
+        return;
+    if (answers)
         current->acknowledgment = e->ordinal;
+    if (e->head.mono_ns == current->repeat.ns &&
+        (answered >= 0 ? answered == current->repeat.msg_id : answers)) {
+        current->repeat.answer = hash_content(body);
+        current->repeat.answer_event = e->ordinal;
+    }
 }
 
 void raft_record_installation(struct run *r, const struct entry *e)
@@ -182,6 +219,30 @@ static void check_snapshot_survived(struct run *r, const struct installation *x,
     property_cite_event(p, recovery->event);
 }
 
+/* An early answer does no harm if the node has the entries anyway. This therefore checks only a
+ * node that had made no progress since it recovered a shorter log. */
+static void check_repeated_snapshot(struct run *r, const struct installation *x)
+{
+    if (!x->repeat.same_as_final)
+        return;
+    const struct reported *last = reports_find_last(
+        r, 1 << RAFT_RECOVERED | 1 << RAFT_APPLIED | 1 << RAFT_INSTALLED, x->node, 0, x->event);
+    if (!last || last->kind != RAFT_RECOVERED || last->index >= x->index - 1)
+        return;
+    const struct phrase node = phrase_node(r, x->node);
+    struct property *p =
+        property_fail(r, PROPERTY_RECOVERY,
+                      "%s acknowledged a repeated snapshot before it was durable", node.text);
+    property_explain(p,
+                     "At %s, %s received a snapshot and began to write it. The same snapshot "
+                     "arrived again during that write, and %s answered at once, exactly as it "
+                     "answered the first one after the sync. The second acknowledgment must wait "
+                     "for the disk too.",
+                     phrase_time(x->ns).text, node.text, node.text);
+    property_cite_event(p, x->event);
+    property_cite_event(p, x->repeat.answer_event);
+}
+
 /* Call this only while there has been a single leader, because no entries can conflict then. */
 static void check_log_kept(struct run *r, const struct reported *recovery)
 {
@@ -210,6 +271,8 @@ void raft_check_snapshots(struct run *r)
         return;
     const bool early = always_acknowledges_early(s);
     size_t leaders = 0;
+    for (size_t i = 0; i < s->n_installations; i++)
+        check_repeated_snapshot(r, &s->installations[i]);
     for (size_t i = 0; i < s->events.n; i++) {
         const struct reported *x = &s->events.all[i];
         leaders += x->kind == RAFT_ELECTED;

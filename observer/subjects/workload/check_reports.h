@@ -74,6 +74,12 @@ struct reports {
     uint64_t liveness_ns; /* How long a group of connected nodes may take to make progress. */
 };
 
+/* These workloads use only the periods, and only if the test sets liveness_ms. */
+static inline bool reports_are_optional(Workload__Workload workload)
+{
+    return workload == WORKLOAD__WORKLOAD__WRITE_ONCE || workload == WORKLOAD__WORKLOAD__KAFKA;
+}
+
 /* Returns a copy of the events whose kind is in the bit set `kinds`. The caller frees the result's
  * `all` array. */
 struct selection reports_select(const struct run *r, uint32_t kinds,
@@ -85,6 +91,13 @@ bool reports_complete(struct run *r, enum property_id id);
 const struct reported *reports_find_last(const struct run *r, uint32_t kinds, uint32_t node,
                                          uint64_t after, uint64_t before);
 struct phrase phrase_group(const struct run *r, const struct period *p, uint32_t group);
+
+/* Returns whether a member of the period's majority had the request, and only during the period. */
+static inline bool is_in_majority(const struct period *period, const struct call *c)
+{
+    return period->group[c->node] == period->majority && c->invoke_ns >= period->begin_ns &&
+           c->complete_event && c->complete_ns <= period->end_ns;
+}
 
 static inline int compare_numbers(int64_t a, int64_t b)
 {

@@ -416,7 +416,8 @@ const struct json *entry_read_disk_append(struct run *r, const struct entry *e)
     if (e->head.body != ORRERY__EVENT__BODY_OUTPUT)
         return NULL;
     arena_clear(&r->arena);
-    const struct json *m = json_parse(&r->arena, wire_bytes(e->head.payload, OUTPUT_TEXT), 2, NULL);
+    const struct json *m =
+        json_parse(&r->arena, wire_bytes(e->head.payload, OUTPUT_TEXT), JSON_ALL, NULL);
     const struct json *body = json_get(m, "body");
     return json_is_text(json_get(m, "dest"), "disk") &&
                    json_is_text(json_get(body, "type"), "append")

@@ -256,14 +256,9 @@ static void check_termination(struct run *r)
 /* The keys that were proposed to a connected majority in one period. */
 struct tally {
     uint64_t keys, stuck;
-    const struct call *example; /* A proposal for a stuck key that failed without a rival. */
+    const struct call *example;  /* A proposal for a stuck key that failed without a rival. */
+    const struct call *original; /* The earlier proposal that `example` repeats, or NULL. */
 };
-
-static bool is_in_majority(const struct period *period, const struct call *c)
-{
-    return period->group[c->node] == period->majority && c->invoke_ns >= period->begin_ns &&
-           c->complete_event && c->complete_ns <= period->end_ns;
-}
 
 static bool has_rival(struct instance key, const struct call *c)
 {
@@ -274,11 +269,19 @@ static bool has_rival(struct instance key, const struct call *c)
     return false;
 }
 
+static const struct call *find_original(struct instance key, const struct proposal *retry)
+{
+    for (const struct proposal *p = key.begin; p < retry; p++)
+        if (p->value == retry->value && p->call->node == retry->call->node)
+            return p->call;
+    return NULL;
+}
+
 /* One success is enough for a key, because a proposer that loses a duel may run out of time. */
 static void tally_key(const struct run *r, const struct period *period, struct instance key,
                       struct tally *tally)
 {
-    const struct call *example = NULL;
+    const struct proposal *example = NULL;
     uint32_t lone_failures = 0;
     bool asked = false, decided = false;
     for (const struct proposal *p = key.begin; p < key.end; p++) {
@@ -291,12 +294,14 @@ static void tally_key(const struct run *r, const struct period *period, struct i
         asked = true;
         if (!decided && !has_rival(key, c)) {
             lone_failures++;
-            example = c;
+            example = p;
         }
     }
     tally->keys += asked;
-    if (!decided && lone_failures >= LONE_FAILURES_MIN && tally->stuck++ == 0)
-        tally->example = example;
+    if (!decided && lone_failures >= LONE_FAILURES_MIN && tally->stuck++ == 0) {
+        tally->example = example->call;
+        tally->original = find_original(key, example);
+    }
 }
 
 static void report_stuck_keys(struct run *r, const struct period *period, struct tally tally)
@@ -306,12 +311,19 @@ static void report_stuck_keys(struct run *r, const struct period *period, struct
                       counted(tally.stuck, "key").text);
     property_explain(p,
                      "From %s to %s, %s were running and could reach each other. After the first "
-                     "%g s, proposals for those keys kept failing, although they had no rivals. "
-                     "A decision must not depend on one particular node, or on replies from all "
-                     "nodes after a split vote.",
+                     "%g s, proposals for those keys kept failing, although they had no rivals.",
                      phrase_time(period->begin_ns).text, phrase_time(period->end_ns).text,
                      phrase_group(r, period, period->majority).text,
                      (double)r->reports->liveness_ns / 1e9);
+    if (tally.original)
+        property_explain(p,
+                         "The request below was a retry, with the same key and value as one that "
+                         "failed at %s. A node must not ignore a retry as a duplicate.",
+                         phrase_time(tally.original->complete_ns).text);
+    property_explain(p,
+                     "%s that a decision needs neither one particular node nor replies from all "
+                     "nodes after a split vote.",
+                     tally.original ? "If your nodes do handle retries, check" : "Check");
     property_cite_event(p, period->event);
     property_set_tracer(p, diagnose_request, tally.example);
 }
