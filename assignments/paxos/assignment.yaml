@@ -111,3 +111,29 @@ scenarios:
     max_writes_per_key: 3
     faults: [aimed-partition, aimed-power, clock-origins]
     fault_interval: 5s
+  - name: lockstep
+    since: 1.9.0
+    summary: Proposals compete while every message takes the same time, so the network breaks no tie.
+    seeds: 3
+    concurrency: 24n
+    duration: 1s
+    recovery: 1s
+    rate: 120
+    latency: 10ms
+    key_count: 1
+    max_writes_per_key: 4
+    availability: 0.9
+  - name: interrupted
+    since: 1.9.0
+    summary: Nodes lose power while a ballot's messages are held back, and a rival proposal follows.
+    seeds: 4
+    concurrency: 4n
+    duration: 30s
+    recovery: 5s
+    rate: 1
+    latency: 20ms
+    latency_distribution: exponential
+    key_count: 1
+    max_writes_per_key: 2
+    faults: interrupted-write
+    fault_interval: 600ms

@@ -109,3 +109,15 @@ scenarios:
     rate: 150
     latency: 10ms
     latency_distribution: exponential
+  - name: interrupted
+    since: 1.9.0
+    summary: Nodes lose power while a write's messages are held back, and a rival write follows.
+    seeds: 4
+    nodes: 3
+    concurrency: 5n
+    duration: 20s
+    rate: 25
+    latency: 20ms
+    latency_distribution: exponential
+    faults: interrupted-write
+    fault_interval: 1s

@@ -97,3 +97,15 @@ scenarios:
     faults: [aimed-partition, pause, clock, clock-origins]
     fault_interval: 1s
     settings: [unique_values=true, liveness_ms=60000]
+  - name: catch-up
+    since: 1.9.0
+    summary: A follower is about a hundred entries behind when the majority needs it.
+    seeds: 3
+    nodes: 3
+    duration: 26s
+    recovery: 0s
+    rate: 36
+    latency: 5ms
+    faults: rotation
+    fault_interval: 8s
+    settings: liveness_ms=4000

@@ -21,6 +21,32 @@ scenarios:
     fault_interval: 200ms
     fault_delay: 5s
     settings: [timeout_ms=2000, requests_until_ms=3000]
+  - name: power
+    since: 1.9.0
+    summary: All nodes lose power at once.
+    seeds: 2
+    nodes: 3
+    duration: 5s
+    recovery: 6s
+    rate: 20
+    latency: 5ms
+    key_count: 2
+    faults: blackout
+    fault_interval: 2s
+    settings: timeout_ms=2000
+  - name: isolation
+    since: 1.9.0
+    summary: Each node is cut off in turn, and the other two must keep serving requests.
+    seeds: 2
+    nodes: 3
+    duration: 38s
+    recovery: 6s
+    rate: 6
+    latency: 5ms
+    key_count: 2
+    faults: rotation
+    fault_interval: 12s
+    settings: [timeout_ms=2000, liveness_ms=5000]
   - name: steady
     milestone_percent: 50
     summary: Without faults, every request must succeed, and the nodes must send few messages.

@@ -325,6 +325,9 @@ class Catalog:
             solution = [*check, name, "--seeds=1", "--only=solution"]
             yield Test(f"assignments/{name}/solution", solution, Suite.DEFAULT, Load.COMPILES, report=Report.LINES)
             yield Test(f"assignments/{name}/mistakes", [*check, name], Suite.EXTENDED, Load.COMPILES, report=Report.LINES)
+            if "exhaustive" in (self.root / "tests/assignments" / name / "cases.txt").read_text().splitlines():
+                slow = [*check, name, "--exhaustive"]
+                yield Test(f"assignments/{name}/slow-mistakes", slow, Suite.EXHAUSTIVE, Load.COMPILES, report=Report.LINES)
 
     def unpinned_bugs(self, protocol: str) -> list[str]:
         """Returns the injected bugs that sim/test_flaws does not cover, because no `flaw` line names them."""

@@ -6,6 +6,7 @@ tests/assignments/NAME/cases.txt has these kinds of lines, and comments that sta
     passes ARGUMENT                         another correct design, which must pass every scenario
     fails ARGUMENT | SCENARIO | PHRASE      a mistake, whose explanation must contain the phrase
     skips ARGUMENT | SCENARIO | PHRASE      a mistake that skips the assignment's idea, and must also reach no milestone
+    exhaustive                              the cases below are too slow for CI, so only --exhaustive runs them
 
 Slow solutions save time by naming one seed, as in `passes ARGUMENT | SCENARIO SEED` and `fails ARGUMENT | SCENARIO SEED | PHRASE`.
 The solution receives ARGUMENT on its command line. Without an argument, it must pass every scenario. A mistake must fail
@@ -105,6 +106,7 @@ def main() -> int:
     parser.add_argument("name")
     parser.add_argument("--seeds", type=int, default=3, help="seeds per scenario for correct solutions")
     parser.add_argument("--only", metavar="ARGUMENT", help="check one case; 'solution' is the one without an argument")
+    parser.add_argument("--exhaustive", action="store_true", help="check the cases that are too slow for CI, and no others")
     parser.add_argument("--verbose", action="store_true", help="print every explanation")
     parser.add_argument("--shrink", action="store_true", help="shrink failures, as `orrery try` does by default")
     parser.add_argument("--margin", type=int, metavar="N", help="count how many of N seeds catch each mistake")
@@ -120,6 +122,11 @@ def main() -> int:
         options.seeds = 1
     if not any(line.startswith("skips") for line in lines):
         parser.error(f"{folder}/cases.txt needs a 'skips' line that tests the first milestone")
+    boundary = lines.index("exhaustive") if "exhaustive" in lines else len(lines)
+    regular, slow = lines[:boundary], lines[boundary + 1:]
+    if options.exhaustive:
+        regular = [line for line in regular if line.startswith("source")][-1:]
+    lines = regular + slow if options.exhaustive or options.only else regular
     with tempfile.TemporaryDirectory() as scratch:
         checker = Checker(options, Path(scratch))
         for kind, _, rest in (line.partition(" ") for line in lines):

@@ -5,7 +5,7 @@
 enum { INTERVAL_MS = 80, TIMEOUT_MS = 1200 };
 
 static long long heard_ms[NODES_MAX]; /* By the index in node.peers. */
-static bool suspected[NODES_MAX];
+static bool suspected[NODES_MAX], ever_heard[NODES_MAX];
 
 static long long clock_ms(void)
 {
@@ -15,8 +15,10 @@ static long long clock_ms(void)
 static void hear(const struct message *m)
 {
     for (int i = 0; i < node.peer_count; i++)
-        if (strcmp(node.peers[i], m->src) == 0)
+        if (strcmp(node.peers[i], m->src) == 0) {
             heard_ms[i] = mistake("senders-clock") ? json_int(json_get(m->body, "at")) : clock_ms();
+            ever_heard[i] = true;
+        }
 }
 
 static void handle_heartbeat(const struct message *request)
@@ -33,7 +35,7 @@ static void answered(const struct message *reply, void *context)
 
 static void send_heartbeats(void *context)
 {
-    for (int i = 0; i < node.peer_count; i++)
+    for (int i = 0; i < node.peer_count && !mistake("no-peers"); i++)
         if (mistake("ping"))
             node_rpc(node.peers[i], "heartbeat", 500, answered, context, "{}");
         else
@@ -47,7 +49,8 @@ static void handle_suspects(const struct message *request)
                                                      : TIMEOUT_MS;
     struct text names = {0};
     for (int i = 0; i < node.peer_count; i++) {
-        bool silent = clock_ms() - heard_ms[i] > timeout_ms;
+        bool silent = clock_ms() - heard_ms[i] > timeout_ms &&
+                      (ever_heard[i] || !mistake("unheard-is-alive"));
         suspected[i] = silent || (suspected[i] && mistake("never-forgives"));
         if (suspected[i])
             text_add(&names, "%s\"%s\"", names.length ? "," : "", node.peers[i]);

@@ -33,6 +33,8 @@ static void send_batch(void *context)
     if (mistake("recent-only") && n->acknowledged < value_count - BATCH_MAX)
         n->acknowledged = value_count - BATCH_MAX;
     n->sent = value_count < n->acknowledged + BATCH_MAX ? value_count : n->acknowledged + BATCH_MAX;
+    if (mistake("no-batching"))
+        n->sent = n->acknowledged + 1;
     n->attempts++;
     node_rpc(n->name, "gossip", TIMEOUT_MS, batch_ended, n, "{\"values\":[%s]}",
              list_values(n->acknowledged, n->sent));

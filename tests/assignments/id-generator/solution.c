@@ -11,10 +11,22 @@ static void started(const struct message *reply, void *init)
     free(init);
 }
 
+/* Counts the incarnations in an ordinary file, by its length. */
+static int count_in_file(void)
+{
+    FILE *file = fopen("starts", "a");
+    fputc('.', file);
+    const long length = ftell(file);
+    fclose(file);
+    return (int)length;
+}
+
 static void loaded(const struct message *reply, void *init)
 {
     for (struct json value = {0}; json_next(json_get(reply->body, "values"), &value);)
         incarnation++;
+    if (mistake("ordinary-file"))
+        incarnation = count_in_file();
     disk_append("\"start\"", mistake("ready-before-sync") ? NULL : started, init);
     if (mistake("ready-before-sync"))
         started(NULL, init);

@@ -83,6 +83,8 @@ static void lamport_deliver(int from, const struct message *m)
         lamport_send(from, "ack");
     } else if (strcmp(m->type, "release") == 0) {
         peers[from].request_ts = 0;
+        if (mistake("acknowledges-releases"))
+            lamport_send(from, "ack");
     }
     lamport_try();
 }

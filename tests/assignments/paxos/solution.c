@@ -127,7 +127,11 @@ static void answer_when_durable(const struct instance *x, const struct message *
 {
     struct answer *a = orrery_resize(NULL, sizeof *a);
     *a = (struct answer){message_copy(request), type, x->accepted};
-    persist(x, send_answer, a);
+    const bool early =
+        mistake(strcmp(type, "promise") == 0 ? "promise-before-sync" : "accept-before-sync");
+    persist(x, early ? NULL : send_answer, a);
+    if (early)
+        send_answer(NULL, a);
 }
 
 static void reject(const struct instance *x, const struct message *request)
@@ -140,7 +144,7 @@ static void on_prepare(const struct message *request)
 {
     struct instance *x = instance_of(request->body);
     const long long ballot = field(request->body, "ballot");
-    if (ballot < x->promised) {
+    if (ballot < x->promised + mistake("strict-promises")) {
         reject(x, request);
         return;
     }
@@ -213,7 +217,8 @@ static void abandon_ballot(void *instance)
     node_cancel(x->timer);
     answer_clients(x);
     if (x->clients && !mistake("no-retry"))
-        x->timer = node_after((long long)(node_random() * limit_ms), start_ballot, x);
+        x->timer = node_after(mistake("no-backoff") ? 0 : (long long)(node_random() * limit_ms),
+                              start_ballot, x);
 }
 
 static void start_phase(struct instance *x, enum phase phase)
@@ -246,7 +251,9 @@ static void start_ballot(void *instance)
     const long long round = max(x->ballot, x->highest_seen) / node.count + 1;
     x->ballot = round * node.count + (mistake("shared-ballots") ? 0 : node_index(node.id));
     x->value = field(x->clients->request->body, "value");
-    persist(x, on_ballot_durable, x);
+    persist(x, mistake("ballot-before-sync") ? NULL : on_ballot_durable, x);
+    if (mistake("ballot-before-sync"))
+        start_phase(x, PREPARING);
 }
 
 static void on_propose(const struct message *request)
@@ -260,6 +267,9 @@ static void on_propose(const struct message *request)
     } else if (!c->next) {
         x->failures = 0;
         start_ballot(x);
+    } else if (x->phase == ACCEPTING && mistake("joins-ballot")) {
+        x->value = field(request->body, "value");
+        start_phase(x, ACCEPTING);
     }
 }
 
@@ -268,7 +278,8 @@ static struct instance *count_reply(const struct message *reply, enum phase phas
 {
     struct instance *x = instance_of(reply->body);
     const int from = node_index(reply->src);
-    if (x->phase != phase || field(reply->body, "ballot") != x->ballot ||
+    const bool in_phase = mistake("any-phase") ? x->phase != IDLE : x->phase == phase;
+    if (!in_phase || (field(reply->body, "ballot") != x->ballot && !mistake("any-ballot")) ||
         (x->replied[from] && !mistake("reply-counted-twice")))
         return NULL;
     x->replied[from] = true;

@@ -1,6 +1,7 @@
 """Paxos for each key, with a task for each request. A ballot is a round, a node and that node's incarnation."""
 
 import asyncio
+import sys
 from collections import defaultdict
 
 from orrery import Node, RPCError
@@ -65,7 +66,7 @@ async def ask_majority(body):
 
 async def run_ballot(key, value):
     rounds[key] += 1
-    ballot = [rounds[key], node.id, incarnation]
+    ballot = [rounds[key], node.id, 0 if "reuse-ballot" in sys.argv else incarnation]
     promises = await ask_majority({"type": "prepare", "key": key, "ballot": ballot})
     if not promises:
         return

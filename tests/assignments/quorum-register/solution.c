@@ -7,6 +7,7 @@ enum { TIMEOUT_MS = 800, SLEEP_MS = 180 };
 /* The value breaks ties between equal counters. Counter 0 stands for the initial null. */
 struct version {
     long long counter, value;
+    long long writer; /* Only the mistake reuses-version breaks ties with this. */
 };
 
 static struct version replica; /* Always durable. */
@@ -23,18 +24,21 @@ static struct {
 
 static struct version version_of(struct json body)
 {
-    return (struct version){json_int(json_get(body, "counter")), json_int(json_get(body, "value"))};
+    return (struct version){json_int(json_get(body, "counter")), json_int(json_get(body, "value")),
+                            json_int(json_get(body, "writer"))};
 }
 
 static bool is_newer(struct version a, struct version b)
 {
-    return a.counter != b.counter ? a.counter > b.counter : a.value > b.value;
+    if (a.counter != b.counter || mistake("no-tie-break"))
+        return a.counter > b.counter;
+    return mistake("reuses-version") ? a.writer > b.writer : a.value > b.value;
 }
 
 static void send_version(const char *dest, const char *type, long long round, struct version v)
 {
-    node_send(dest, type, "{\"round\":%lld,\"counter\":%lld,\"value\":%lld}", round, v.counter,
-              v.value);
+    node_send(dest, type, "{\"round\":%lld,\"counter\":%lld,\"value\":%lld,\"writer\":%lld}", round,
+              v.counter, v.value, v.writer);
 }
 
 /* --- the replica --- */
@@ -87,6 +91,11 @@ static void on_init(const struct message *init)
 
 /* --- the coordinator --- */
 
+static struct version version_after(struct version v)
+{
+    return (struct version){v.counter + 1, version_of(op.client->body).value, atoi(node.id + 1)};
+}
+
 static void start_round(bool storing)
 {
     op.round++;
@@ -118,12 +127,17 @@ static void on_timeout(void *unused)
 
 static void on_client(const struct message *request)
 {
+    if (op.client && mistake("continues-old-request")) {
+        free(op.client);
+        op.client = message_copy(request);
+        return;
+    }
     end_operation(); /* The client has given up on any earlier request. */
     op.client = message_copy(request);
     op.newest = (struct version){0};
     op.timer = node_after(TIMEOUT_MS, on_timeout, NULL);
     if (mistake("no-query") && strcmp(request->type, "write") == 0) {
-        op.newest = (struct version){replica.counter + 1, version_of(request->body).value};
+        op.newest = version_after(replica);
         start_round(true);
     } else {
         start_round(false);
@@ -132,7 +146,7 @@ static void on_client(const struct message *request)
 
 static int quorum(void)
 {
-    int majority = node.count / 2 + 1;
+    int majority = mistake("half-is-enough") ? (node.count + 1) / 2 : node.count / 2 + 1;
     if (mistake("small-read-quorum") && !op.storing)
         return node.count - majority;
     return mistake("wait-for-all") ? node.count : majority;
@@ -166,7 +180,7 @@ static void on_reply(const struct message *reply)
         return;
     bool writes = strcmp(op.client->type, "write") == 0;
     if (!op.storing && writes)
-        op.newest = (struct version){op.newest.counter + 1, version_of(op.client->body).value};
+        op.newest = version_after(op.newest);
     if (!op.storing && writes && (mistake("wall-versions") || mistake("uptime-versions")))
         op.newest.counter = mistake("wall-versions") ? node_wall() : node_now();
     if (!op.storing && (writes || !mistake("no-write-back"))) {

@@ -93,6 +93,7 @@ struct pending {
     long long term, index;
     long long last_index, last_term; /* The end of the log that is being saved. */
     int peer;
+    bool early; /* A mistake skips the wait for the disk. */
 };
 
 static struct {
@@ -128,7 +129,7 @@ static void persist(long long first, struct pending next)
     next.last_index = last_index;
     next.last_term = entries[last_index].term;
     if ((unchanged && (saved.waiting == 0 || mistake("repeated-ack-before-sync"))) ||
-        (first <= last_index && mistake("ack-before-sync"))) {
+        (first <= last_index && mistake("ack-before-sync")) || next.early) {
         next.then(&next);
         next.then = NULL;
         if (unchanged)
@@ -223,8 +224,26 @@ static void count_own_copy(const struct pending *p)
         record_match(self, p->index);
 }
 
+static void relay_reply(const struct message *reply, void *request)
+{
+    if (reply->error != ERROR_NONE)
+        node_reply_error(request, ERROR_TIMEOUT, "the leader reported an error");
+    else if (strcmp(reply->type, "read_ok") == 0)
+        node_reply(request, "{\"value\":%lld}", number(reply, "value"));
+    else
+        node_reply(request, "{}");
+    free(request);
+}
+
 static void on_client(const struct message *request)
 {
+    if (role != LEADER && leader != NOBODY && request->src[0] == 'c' &&
+        mistake("forwards-blindly")) {
+        node_rpc(node.ids[leader], request->type, NO_TIMEOUT, relay_reply, message_copy(request),
+                 "{\"key\":%lld,\"value\":%lld,\"from\":%lld,\"to\":%lld}", number(request, "key"),
+                 number(request, "value"), number(request, "from"), number(request, "to"));
+        return;
+    }
     if (role != LEADER) {
         node_reply_error(request, ERROR_TEMPORARILY_UNAVAILABLE, "not the leader");
         return;
@@ -238,7 +257,9 @@ static void on_client(const struct message *request)
         node_reply(request, "{}");
     else
         entries[last_index].client = message_copy(request);
-    persist(last_index, (struct pending){.then = count_own_copy, .index = last_index});
+    persist(last_index, (struct pending){.then = count_own_copy,
+                                         .index = last_index,
+                                         .early = mistake("leader-counts-unsynced")});
     replicate(NULL);
 }
 
@@ -316,16 +337,18 @@ static void start_election(void *unused)
 
 static void send_vote(const struct pending *p)
 {
-    node_event("voted", "{\"term\":%lld,\"%s\":\"%s\"}", p->term,
+    const long long vote_term = mistake("vote-in-new-term") ? term : p->term;
+    node_event("voted", "{\"term\":%lld,\"%s\":\"%s\"}", vote_term,
                mistake("wrong-field") ? "candidate" : "for", node.ids[p->peer]);
     if (!mistake("vote-not-sent"))
-        node_send(node.ids[p->peer], "vote", "{\"term\":%lld}", p->term);
+        node_send(node.ids[p->peer], "vote", "{\"term\":%lld}", vote_term);
 }
 
 static void on_request_vote(const struct message *m)
 {
     int candidate = node_index(m->src);
-    long long lead = number(m, "last_term") - entries[last_index].term;
+    long long lead =
+        mistake("longer-log-wins") ? 0 : number(m, "last_term") - entries[last_index].term;
     bool up_to_date =
         lead > 0 ||
         (lead == 0 && number(m, "last_index") + mistake("one-entry-behind") >= last_index);
@@ -336,12 +359,14 @@ static void on_request_vote(const struct message *m)
         return;
     voted_for = candidate;
     reset_election_timer();
-    persist(last_index + 1, (struct pending){.then = send_vote, .peer = candidate});
+    persist(last_index + 1, (struct pending){.then = send_vote,
+                                             .peer = candidate,
+                                             .early = mistake("vote-before-sync")});
 }
 
 static void on_vote(const struct message *m)
 {
-    if (observe_term(m))
+    if (observe_term(m) || mistake("stale-vote"))
         count_vote(node_index(m->src));
 }
 
@@ -354,13 +379,14 @@ static void on_get_leader(const struct message *request)
 
 static void acknowledge(const struct pending *p)
 {
-    node_send(node.ids[p->peer], "appended", "{\"term\":%lld,\"index\":%lld}", p->term, p->index);
+    node_send(node.ids[p->peer], "appended", "{\"term\":%lld,\"index\":%lld}",
+              mistake("ack-in-new-term") ? term : p->term, p->index);
 }
 
 static void on_append_entries(const struct message *m)
 {
     long long previous = number(m, "prev_index"), last;
-    bool current = observe_term(m);
+    bool current = observe_term(m) || mistake("obeys-old-leader");
     if (current) {
         role = FOLLOWER;
         leader = node_index(m->src);
@@ -374,6 +400,8 @@ static void on_append_entries(const struct message *m)
         return;
     }
     long long changed = merge_entries(previous + 1, json_get(m->body, "entries"), &last);
+    if (mistake("always-truncates") && last >= commit_index)
+        truncate_log(last);
     persist(changed, (struct pending){.then = acknowledge, .index = last, .peer = leader});
     apply_up_to(number(m, "commit") < last ? number(m, "commit") : last);
 }
@@ -393,11 +421,17 @@ static void on_rejected(const struct message *m)
     int peer = node_index(m->src);
     long long known =
         number(m, "index") > match_index[peer] ? number(m, "index") : match_index[peer];
+    if (observe_term(m) && role == LEADER && mistake("retries-every-rejection")) {
+        next_index[peer] -= next_index[peer] > 1;
+        send_entries(peer);
+        return;
+    }
     if (!observe_term(m) || role != LEADER || known + 1 >= next_index[peer] ||
         mistake("no-backtracking"))
         return;
-    next_index[peer] = known + 1;
-    send_entries(peer);
+    next_index[peer] = mistake("one-step-per-heartbeat") ? next_index[peer] - 1 : known + 1;
+    if (!mistake("one-step-per-heartbeat"))
+        send_entries(peer);
 }
 
 /* ---- Starting ---- */
@@ -408,7 +442,9 @@ static void on_loaded(const struct message *reply, void *init)
     for (struct json record = {0}; json_next(json_get(reply->body, "values"), &record);) {
         saved.term = term = json_int(json_get(record, "term"));
         saved.voted_for = voted_for = (int)json_int(json_get(record, "vote"));
-        merge_entries(json_int(json_get(record, "first")), json_get(record, "entries"), &last);
+        merge_entries(mistake("replay-appends") ? last_index + 1
+                                                : json_int(json_get(record, "first")),
+                      json_get(record, "entries"), &last);
     }
     node_event("recovered", "{\"term\":%lld,\"voted_for\":%s,\"last_index\":%lld}", term,
                quoted_name(voted_for), last_index);

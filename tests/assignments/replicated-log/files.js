@@ -1,10 +1,17 @@
 // The first node serves every request. With the argument "in-files", it saves its state in an ordinary file.
+// With "on-disk", it uses the disk service.
 const fs = require('node:fs');
 const node = require('./orrery');
 
 const state = fs.existsSync('state') ? JSON.parse(fs.readFileSync('state', 'utf8')) : { logs: {}, committed: {} };
 
-function save() {
+node.on('init', async (request) => {
+    Object.assign(state, ...(await node.disk.load()));
+    node.reply(request);
+});
+
+async function save() {
+    if (process.argv.includes('on-disk')) await node.disk.replace(state);
     if (!process.argv.includes('in-files')) return;
     fs.writeFileSync('state.new', JSON.stringify(state));
     fs.renameSync('state.new', 'state');
@@ -14,7 +21,6 @@ const handlers = {
     send({ key, msg }) {
         const log = (state.logs[key] ??= []);
         if (!log.includes(msg)) log.push(msg);
-        save();
         return { offset: log.indexOf(msg) };
     },
     poll({ offsets }) {
@@ -23,7 +29,6 @@ const handlers = {
     },
     commit_offsets({ offsets }) {
         for (const key in offsets) state.committed[key] = Math.max(state.committed[key] ?? 0, offsets[key]);
-        save();
         return {};
     },
     list_committed_offsets({ keys }) {
@@ -34,7 +39,10 @@ const handlers = {
 for (const [type, handle] of Object.entries(handlers))
     node.on(type, async (request) => {
         const server = node.ids[0];
-        node.reply(request, node.id === server ? handle(request.body) : await node.rpc(server, request.body));
+        if (node.id !== server) return node.reply(request, await node.rpc(server, request.body));
+        const reply = handle(request.body);
+        await save();
+        node.reply(request, reply);
     });
 
 node.run();

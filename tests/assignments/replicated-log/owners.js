@@ -6,6 +6,7 @@
 const node = require('./orrery');
 
 const commitsBehind = process.argv.includes('commits-behind');
+const noTakeover = process.argv.includes('no-takeover');
 const logs = {},
     queues = {},
     stored = {};
@@ -61,7 +62,7 @@ node.on('send', async (request) => {
             ? await append(key, msg)
             : await node.rpc(owner, { type: 'append', key, msg }, 300).then(
                   (reply) => reply.offset,
-                  () => append(key, msg),
+                  (error) => (noTakeover ? Promise.reject(error) : append(key, msg)),
               );
     node.reply(request, { offset });
 });

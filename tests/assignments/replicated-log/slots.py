@@ -1,6 +1,7 @@
 """A log with one key in lin-kv for each offset. It keeps the latest commit instead of the highest."""
 
 import asyncio
+import sys
 
 from orrery import Node, RPCError
 
@@ -23,11 +24,15 @@ async def send(request):
     offset = max(log, default=-1) + 1
     while True:
         claim = {"type": "cas", "key": f"log/{key}/{offset}", "from": record, "to": record, "create_if_not_exists": True}
+        if "reserves-first" in sys.argv:  # A crash then leaves a reservation that no poll gets past.
+            claim.update({"from": [record], "to": [record]})
         try:
             await node.rpc("lin-kv", claim, 0.06)
             break
         except RPCError as error:
             offset += error.code == PRECONDITION_FAILED
+    if "reserves-first" in sys.argv:
+        await node.lin_kv.write(claim["key"], record)
     log[offset] = record
     node.reply(request, {"offset": offset})
 
@@ -37,7 +42,7 @@ async def fetch(key, first):
     while True:
         while offset in log:
             offset += 1
-        if (record := await read_or_none(f"log/{key}/{offset}")) is None:
+        if not isinstance(record := await read_or_none(f"log/{key}/{offset}"), int):
             return key, [[i, log[i]] for i in range(first, offset)]
         log[offset] = record
 

@@ -183,7 +183,7 @@ static void on_vote(const struct message *m)
 static void on_ask(const struct message *m)
 {
     const struct transaction *t = find(m->body);
-    if (t->decision != UNDECIDED)
+    if (t->decision != UNDECIDED || mistake("undecided-means-abort"))
         node_send(m->src, t->decision == COMMIT ? "commit" : "abort", "{\"txn\":%lld}", t->id);
 }
 
@@ -221,7 +221,8 @@ static void on_loaded(const struct message *reply, void *init)
         if (!json_is(type, "prepared"))
             release(t, json_is(type, "committed"));
     }
-    node_reply(init, "{}");
+    if (!mistake("ready-before-load"))
+        node_reply(init, "{}");
     free(init);
     node_every(ASK_EVERY_MS, ask_for_outcome, NULL);
 }
@@ -229,6 +230,8 @@ static void on_loaded(const struct message *reply, void *init)
 static void on_init(const struct message *request)
 {
     disk_load(on_loaded, message_copy(request));
+    if (mistake("ready-before-load"))
+        node_reply(request, "{}");
 }
 
 int main(int argc, char **argv)

@@ -1,5 +1,7 @@
 """A store that appends each write separately, and leaves any batching to the disk."""
 
+import sys
+
 from orrery import Node
 
 node = Node()
@@ -8,7 +10,8 @@ data = {}
 
 @node.on("init")
 async def init(request):
-    data.update(await node.disk.load())
+    records = await node.disk.load()
+    data.update((str(key) if "string-keys" in sys.argv else key, value) for key, value in records)
     node.reply(request)
 
 
