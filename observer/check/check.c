@@ -47,8 +47,9 @@ struct check *check_new_for(const struct cluster_group *groups, size_t n_groups)
     return c;
 }
 
-static void forget_start(struct witness *s)
+static void forget_start(struct check *c, struct witness *s)
 {
+    c->roster_version++;
     if (s->start)
         orrery__start__free_unpacked(s->start, NULL);
     s->start = NULL;
@@ -65,7 +66,7 @@ void check_free(struct check *c)
     if (!c)
         return;
     for (uint32_t i = 0; i < c->n; i++)
-        forget_start(&c->witnesses[i]);
+        forget_start(c, &c->witnesses[i]);
     free(c->witnesses);
     buf_free(&c->request.frame);
     buf_free(&c->losses);
@@ -236,7 +237,7 @@ static void take_start(struct check *c, struct witness *s, const struct entry *e
     Orrery__Start *start = orrery__start__unpack(NULL, e->head.payload.len, e->head.payload.base);
     if (!start)
         return;
-    forget_start(s);
+    forget_start(c, s);
     s->start = start;
     s->told = true;
     for (size_t i = 0; i < start->n_types && i < KINDS_MAX; i++)
@@ -292,6 +293,7 @@ static void take_command(struct check *c, const Orrery__Command *m)
             disturb(c, &i, 1);
         break;
     case ORRERY__COMMAND__VERB_REMOVE:
+        c->roster_version++;
         for (size_t i = 0; i < m->remove->n_nodes; i++) {
             struct witness *s = check_witness(c, m->remove->nodes[i]);
             if (s)
@@ -368,7 +370,7 @@ static void take_spawn(struct check *c, const struct entry *e)
         faults_grow(&c->faults, c->n);
         if (s->boot == 0)
             inherit_faults(c, m->node);
-        forget_start(s);
+        forget_start(c, s);
         s->first = s->boot == 0;
         c->simulated = m->pid == 0;
         c->base_latency_ns = m->base_latency_ns;
@@ -449,7 +451,7 @@ void check_entry(struct check *c, const struct entry *e)
         if (!s || (s->boot && e->boot < s->boot))
             return;
         if (e->boot > s->boot) { /* Without its spawn: a recording that began later. */
-            forget_start(s);
+            forget_start(c, s);
             s->first = s->boot == 0;
             s->boot = e->boot;
             s->process = PROCESS_ABSENT;

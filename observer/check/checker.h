@@ -53,6 +53,10 @@ struct witness {
     bool disk_faulty;  /* The disk is full or failing, so the node is allowed to exit. */
     bool removed;      /* The user removed the node from the cluster. */
     bool halted;       /* A breakpoint halted the node, so its exit is expected. */
+    /* A checker sets `tracks_proposals` if it keeps `proposed_at` up to date. That is the ordinal
+     * of the latest event in which the node may have passed its clients' writes to the store. */
+    bool tracks_proposals;
+    uint64_t proposed_at;
     /* The kind of each event type that the node reports, indexed by Trace.type. */
     enum kind kinds[KINDS_MAX];
     /* For each protocol instance on the node, the ID of the replicated store that it belongs to, or
@@ -103,6 +107,10 @@ struct check {
     uint64_t now;
     uint64_t ordinal;
     uint64_t holes;
+    /* Increases whenever a node's Start event or its `removed` flag changes. */
+    uint64_t roster_version;
+    double search_seconds; /* These two are set by check_limit_searches(). */
+    bool unlimited_steps;
     /* How many requests clients have sent, by the guarantee of the store that received them. */
     uint64_t requests[PROMISE_STRICT_SERIALIZABLE + 1];
     bool ended;
@@ -219,6 +227,9 @@ void clients_check_keep(struct clients_check *cs, bool all);
 struct history *clients_check_history(struct clients_check *cs, char *why, size_t why_size);
 void clients_check_entry(struct clients_check *cs, const struct entry *e, enum kind kind);
 void clients_check_path(struct clients_check *cs); /* Call this when a link's faults change. */
+/* Sets operation.position for the request that a recent history.Complete event answered. */
+void clients_check_set_position(struct clients_check *cs, uint64_t complete_event,
+                                uint64_t position);
 void clients_check_hole(struct clients_check *cs, uint32_t node);
 void clients_check_end(struct clients_check *cs);
 /* Returns the consistency guarantee that one of the node's instances gives its clients. */

@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "base/must.h"
+#include "check/budget.h"
 #include "history.pb-c.h"
 #include "history/consistency.h"
 #include "history/registers/linear.h"
@@ -20,6 +21,7 @@
 
 enum {
     ROWS_LIVE_MAX = 1 << 8, /* Configurations: what one event costs hangs on them. */
+    OPEN_WRITES_LIVE_MAX = 64,
     STEPS_LIVE = 200,
     STEPS_END = 2000000,
     SLICES_END = 200, /* Of a judge of whole histories. */
@@ -66,6 +68,7 @@ struct clients_check {
     uint32_t cap;
     struct flush *flushes;
     uint32_t n_flushes;
+    struct operations answered; /* Of a whole history, in the order of completion. Borrowed. */
 };
 
 struct clients_check *clients_check_new(struct check *c)
@@ -76,6 +79,7 @@ struct clients_check *clients_check_new(struct check *c)
     cs->history.conditional = true;
     linear_init(&cs->linear, &cs->history, true);
     cs->linear.rows_max = ROWS_LIVE_MAX;
+    cs->linear.open_writes_max = OPEN_WRITES_LIVE_MAX;
     cs->told_ns = NS_NEVER;
     return cs;
 }
@@ -86,6 +90,7 @@ void clients_check_free(struct clients_check *cs)
     history_free(&cs->history);
     free(cs->asked);
     free(cs->flushes);
+    free(cs->answered.all);
     free(cs->stores);
     free(cs);
 }
@@ -338,8 +343,19 @@ static void answer(struct clients_check *cs, uint32_t i, const struct entry *e,
     }
     take_results(cs, m, o);
     settle(cs, i, FATE_OK);
-    if (!cs->whole)
+    if (cs->whole)
+        operations_add(&cs->answered, o);
+    else
         linear_complete(&cs->linear, o);
+}
+
+void clients_check_set_position(struct clients_check *cs, uint64_t complete_event,
+                                uint64_t position)
+{
+    struct operation **all = cs->answered.all;
+    for (uint32_t i = cs->answered.n; i-- > 0 && all[i]->complete_event >= complete_event;)
+        if (all[i]->complete_event == complete_event)
+            all[i]->position = position;
 }
 
 static void take_complete(struct clients_check *cs, const struct entry *e)
@@ -359,12 +375,21 @@ static void take_complete(struct clients_check *cs, const struct entry *e)
     }
 }
 
+/* A request that never left its node had no effect. Ruling it out keeps the search small, because
+ * every request of unknown fate multiplies the possible orders. */
+static void settle_unanswered(struct clients_check *cs, uint32_t i)
+{
+    const struct witness *s = check_witness(cs->check, cs->asked[i].node);
+    bool never_left = s->tracks_proposals && s->proposed_at < cs->asked[i].operation->invoked;
+    settle(cs, i, never_left && !cs->all && !cs->stopped ? FATE_DROPPED : FATE_UNKNOWN);
+}
+
 /* Who ended, or began anew, answers no more. */
 static void end_life(struct clients_check *cs, uint32_t node, uint32_t boot)
 {
     for (uint32_t i = cs->n; i-- > 0;)
         if (cs->asked[i].node == node && cs->asked[i].boot < boot)
-            settle(cs, i, FATE_UNKNOWN);
+            settle_unanswered(cs, i);
     for (uint32_t i = 0; i < cs->n_flushes; i++)
         cs->flushes[i].unknown |=
             cs->flushes[i].asked.node == node && cs->flushes[i].asked.boot < boot;
@@ -527,21 +552,12 @@ void clients_check_entry(struct clients_check *cs, const struct entry *e, enum k
         take_start(cs, e);
 }
 
-static bool slices_end(void *ctx)
-{
-    uint32_t *slices = ctx;
-    if (*slices == 0)
-        return true;
-    --*slices;
-    return false;
-}
-
 static uint64_t judge_whole(struct clients_check *cs)
 {
     struct judgement j;
-    uint32_t slices = SLICES_END;
-    const struct patience patience = {slices_end, &slices, NULL};
-    consistency_judge(&cs->history, CONSISTENCY_LINEARIZABLE, &patience, &j);
+    struct search_budget budget;
+    search_budget_start(&budget, cs->check, &cs->history, SLICES_END);
+    consistency_judge(&cs->history, CONSISTENCY_LINEARIZABLE, &budget.patience, &j);
     if (j.verdict == VERDICT_REFUTED)
         refute(cs, &j.example, j.base);
     else if (j.verdict == VERDICT_UNKNOWN)
@@ -577,7 +593,7 @@ static uint64_t judge_rest(struct clients_check *cs)
 void clients_check_end(struct clients_check *cs)
 {
     while (cs->n)
-        settle(cs, cs->n - 1, FATE_UNKNOWN);
+        settle_unanswered(cs, cs->n - 1);
     bool any = cs->linear.last || cs->history.operations.n;
     if (cs->all || (!any && !cs->stopped))
         return;

@@ -311,6 +311,7 @@ static enum verdict judge_history(struct asked *a, struct history *h, const char
     for (enum consistency c = first; c <= last; c++) {
         struct judgement j;
         start_clock(a);
+        h->deadline_ns = (uint64_t)(a->until_s * 1e9) + 1;
         consistency_judge(h, c, &patience, &j);
         allow_for_cut(a, h, &j);
         add_assumptions(a, h, &j);
@@ -470,6 +471,7 @@ static int check_recording(struct asked *a)
         check_keep_history(c);
     else
         check_at_the_end(c);
+    check_limit_searches(c, a->seconds, a->seconds > SECONDS);
     (void)check_feed_timeline(c, t, 0, 0, NULL, &entries);
     int code = a->chosen ? judge_recorded(a, c) : print_findings(a, t, c, entries);
     check_free(c);

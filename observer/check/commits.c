@@ -4,6 +4,7 @@
 #include "check/checker.h"
 
 #include "base/must.h"
+#include "check/budget.h"
 #include "history/consistency.h"
 
 #include "history/transactions/transactions.h"
@@ -404,13 +405,6 @@ static enum consistency guaranteed_consistency(const struct commits_check *cs)
                                                       : CONSISTENCY_SERIALIZABLE;
 }
 
-static bool consume_search_slice(void *ctx)
-{
-    uint32_t *slices = ctx;
-    *slices -= *slices > 0;
-    return *slices == 0;
-}
-
 /* Looks for an anomaly while the run is still in progress. Transactions with a pending commit are
  * included, because their writes may already be visible. */
 static void find_anomaly_so_far(struct commits_check *cs, struct judgement *j)
@@ -439,13 +433,13 @@ static void find_anomaly_so_far(struct commits_check *cs, struct judgement *j)
 static void check_transactions(struct commits_check *cs)
 {
     struct judgement j = {.verdict = VERDICT_NOTHING};
-    uint32_t slices = SEARCH_SLICES_MAX;
-    const struct patience patience = {consume_search_slice, &slices, NULL};
+    struct search_budget budget;
+    search_budget_start(&budget, cs->check, &cs->history, SEARCH_SLICES_MAX);
     if (cs->refuted || *cs->why)
         return;
     sort_history(cs);
     if (cs->check->ended)
-        consistency_judge(&cs->history, guaranteed_consistency(cs), &patience, &j);
+        consistency_judge(&cs->history, guaranteed_consistency(cs), &budget.patience, &j);
     else
         find_anomaly_so_far(cs, &j);
     record_finding(cs, guaranteed_consistency(cs), &j);

@@ -76,6 +76,7 @@ bool check_feed_timeline(struct check *c, struct timeline *t, uint64_t upto, uin
         if (*now->cut) {
             merge_partial_check(c, now);
             now = new_check_after_gap();
+            check_limit_searches(now, c->search_seconds, c->unlimited_steps);
             now->base_latency_ns = timeline_info(t)->base_latency_ns;
         }
         if (now != c)

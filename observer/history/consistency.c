@@ -16,6 +16,7 @@ enum {
     SMALLEST_STEPS = 2000000,
     ROWS_NARROW = CONFIGURATIONS_MAX >> 14, /* A power of WIDER less. */
     WIDER = 4,
+    ROWS_BY_POSITION = 1024,
 };
 
 static const char *const names[] = {"linearizable",
@@ -117,6 +118,16 @@ static enum progress search_wider(struct linear *l, struct history *h,
     }
 }
 
+static bool follows_positions(struct history *h, const struct patience *patience)
+{
+    struct linear l;
+    linear_init(&l, h, false);
+    l.rows_max = ROWS_BY_POSITION;
+    bool follows = linear_tell_by_position(&l) && search(&l, patience) == PROGRESS_DONE;
+    linear_free(&l);
+    return follows;
+}
+
 /* What can be seen without a search. */
 static bool judge_unwritten(struct history *h, bool real_time, struct judgement *j)
 {
@@ -138,12 +149,13 @@ static bool judge_unwritten(struct history *h, bool real_time, struct judgement 
 
 static void judge_linear(struct history *h, const struct patience *patience, struct judgement *j)
 {
-    struct linear l;
+    struct linear l = {0};
     char progress[96];
     uint64_t explained = 0;
     if (judge_unwritten(h, true, j))
         return;
-    enum progress p = search_wider(&l, h, patience, &explained);
+    enum progress p =
+        follows_positions(h, patience) ? PROGRESS_DONE : search_wider(&l, h, patience, &explained);
     if (p == PROGRESS_REFUTED) {
         j->base = linear_smallest(&l, SMALLEST_STEPS, &j->example);
         judgement_set_verdict(j, VERDICT_REFUTED,

@@ -66,8 +66,9 @@ struct history {
     /* From here on nobody did anything to the system, and asked no more than clients do; 0: nobody
      * ever did, or it is not told. */
     uint64_t calm, calm_ns;
-    bool numbered; /* Versions are told: action.number is which it read or made. */
-    bool bank;     /* Transfers between accounts, and what there is in all of them. */
+    uint64_t deadline_ns; /* Searches stop at this time of now_awake(); 0: never. */
+    bool numbered;        /* Versions are told: action.number is which it read or made. */
+    bool bank;            /* Transfers between accounts, and what there is in all of them. */
     struct bank_rules bank_rules;
     bool sets;                   /* Transactions read sets, so h->elements are in no order. */
     bool transactional;          /* Its operations are transactions; */

@@ -68,6 +68,9 @@ struct operation {
     uint64_t complete_event; /* What a reader may look up: an event's ordinal, a line; 0: none. */
     uint64_t invoke_ns;
     uint64_t complete_ns; /* Of cluster time; 0: not told. */
+    /* Where the store claims to have executed it, in a total order; 0: unknown. A search may try
+     * this order first, but no verdict trusts it. */
+    uint64_t position;
     enum fate fate;
     bool foretold; /* That it happened follows from what came later: its client was not told. */
     bool stays;    /* It changes nothing, whatever it finds. */

@@ -3,6 +3,7 @@
 #include "base/exhausted.h"
 #include "base/hash.h"
 #include "base/must.h"
+#include "base/now.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,8 @@
 enum {
     ALIKE_MAX = 256, /* So many configurations are looked at for one that stands for another. */
     LOOKS = 4,       /* So many are looked at for each that is kept. */
+    /* With many open operations, one step takes milliseconds, so the clock is read often. */
+    STEPS_PER_CLOCK_READING = 32,
 };
 
 static uint32_t width(const struct frontier *f)
@@ -499,6 +502,8 @@ static void finish(struct frontier *f)
 enum progress frontier_work(struct frontier *f, uint64_t *steps)
 {
     for (; f->at < f->seen.n && f->next.n < looks_max(f); f->at++) {
+        if (f->deadline_ns && f->at % STEPS_PER_CLOCK_READING == 0 && now_awake() >= f->deadline_ns)
+            *steps = 0;
         if (*steps == 0)
             return PROGRESS_MORE;
         --*steps;
@@ -567,6 +572,14 @@ enum progress frontier_join(struct frontier *f, struct frontier *other)
 bool frontier_quiet(const struct frontier *f)
 {
     return f->now.n == 1 && f->n_open == f->n_unknown && !f->completes;
+}
+
+uint32_t frontier_open_writes(const struct frontier *f)
+{
+    uint32_t n = 0;
+    for (uint32_t w = 0; w < f->mask_words; w++)
+        n += (uint32_t)__builtin_popcount(f->open[w] & ~f->stays[w]);
+    return n;
 }
 
 uint32_t frontier_value(const struct frontier *f, uint32_t key)

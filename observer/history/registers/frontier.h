@@ -44,6 +44,7 @@ struct frontier {
     struct datatype *datatype;
     uint32_t rows_max;     /* So many configurations are kept from one completion to the next. */
     bool cut;              /* There were more. */
+    uint64_t deadline_ns;  /* As in struct history. It ends frontier_work() like the last step. */
     const uint32_t *place; /* By key: which of `keys` it is. */
     uint32_t *keys;
     uint32_t n_keys;
@@ -76,6 +77,8 @@ void frontier_complete(struct frontier *f, const struct operation *o);
 enum progress frontier_work(struct frontier *f, uint64_t *steps);
 /* Nothing is open but what may never happen, and the state is known. */
 bool frontier_quiet(const struct frontier *f);
+/* Returns how many open operations may change the state. */
+uint32_t frontier_open_writes(const struct frontier *f);
 uint32_t frontier_value(const struct frontier *f, uint32_t key); /* When it is quiet. */
 
 #endif

@@ -105,6 +105,7 @@ static struct part *new_part(struct linear *l, uint32_t key, uint32_t value)
     frontier_init(&p->frontier, &l->history->datatype, l->place);
     frontier_add_key(&p->frontier, key, value);
     p->frontier.rows_max = l->rows_max;
+    p->frontier.deadline_ns = l->history->deadline_ns;
     l->part[key] = p;
     l->place[key] = 0;
     l->base[key] = l->marked[key] = value;
@@ -246,6 +247,9 @@ static enum progress complete(struct linear *l, struct operation *o, uint64_t *s
         frontier_complete(&l->busy->frontier, o);
     }
     struct part *p = l->busy;
+    if (l->open_writes_max && p->frontier.cut &&
+        frontier_open_writes(&p->frontier) > l->open_writes_max)
+        return PROGRESS_TOO_MANY;
     enum progress progress = frontier_work(&p->frontier, steps);
     if (progress == PROGRESS_MORE)
         return progress;

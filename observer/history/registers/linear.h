@@ -26,11 +26,14 @@ struct linear {
     struct operations copies; /* Of those that were foreseen. */
     bool owns;                /* Operations are freed once nothing rests on them. */
     uint32_t rows_max;        /* Of each part (frontier.h). Set it before anything is told. */
-    struct part **part;       /* By key; NULL: not seen yet. */
-    uint32_t *place;          /* By key, in its part. */
-    uint32_t *base;           /* By key: its value before the past of its part; */
-    uint32_t *marked;         /* that before what is not marked. */
-    uint64_t *last_write;     /* By key: the completion of the last write that `base` includes. */
+    /* If not 0, the search gives up on a part that has more open writes than this and has already
+     * dropped configurations. Such a search is expensive, and it can no longer refute. */
+    uint32_t open_writes_max;
+    struct part **part;   /* By key; NULL: not seen yet. */
+    uint32_t *place;      /* By key, in its part. */
+    uint32_t *base;       /* By key: its value before the past of its part; */
+    uint32_t *marked;     /* that before what is not marked. */
+    uint64_t *last_write; /* By key: the completion of the last write that `base` includes. */
     uint32_t n_keys;
     struct linear_event *queue;
     uint64_t first, last, cap; /* Of the queue: a ring, cap a power of two. */
@@ -50,6 +53,10 @@ void linear_complete(struct linear *l, struct operation *o); /* Its fate is FATE
 enum progress linear_run(struct linear *l, uint64_t *steps);
 /* All of its history; then linear_run(). */
 void linear_tell(struct linear *l);
+/* Like linear_tell(), but the operations take effect in the order of their positions, so the search
+ * takes linear time. It can prove the history linearizable, but a failure refutes only that order.
+ * Returns false if there are no positions, or if they contradict real time or a client's order. */
+bool linear_tell_by_position(struct linear *l);
 
 /* The smallest counter-example (smallest.h), once it is refuted: of what came since the state was
  * last known. Returns that state, by key; to be freed. */

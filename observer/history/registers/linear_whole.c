@@ -100,22 +100,100 @@ static void look_ahead(struct history *h)
     free(put);
 }
 
-void linear_tell(struct linear *l)
+/* Returns the invocations and completions that the search must explain; to be freed. */
+static struct told *events_to_tell(struct linear *l, uint32_t *n)
 {
     struct history *h = l->history;
-    uint32_t n;
     if (is_of_queue(h))
         look_ahead(h);
     struct operations told;
     foresee(h, &told, &l->copies);
-    struct told *all = in_order(told.all, told.n, &n);
-    for (uint32_t i = 0; i < n; i++)
-        if (all[i].completes)
-            linear_complete(l, all[i].operation);
-        else
-            linear_invoke(l, all[i].operation);
-    free(all);
+    struct told *all = in_order(told.all, told.n, n);
     free(told.all);
+    return all;
+}
+
+static void tell(struct linear *l, const struct told *event)
+{
+    if (event->completes)
+        linear_complete(l, event->operation);
+    else
+        linear_invoke(l, event->operation);
+}
+
+void linear_tell(struct linear *l)
+{
+    uint32_t n;
+    struct told *all = events_to_tell(l, &n);
+    for (uint32_t i = 0; i < n; i++)
+        tell(l, &all[i]);
+    free(all);
+}
+
+static bool has_position(const struct operation *o)
+{
+    return o->fate == FATE_OK && !o->foretold && o->position;
+}
+
+static int by_position(const void *a, const void *b)
+{
+    const struct operation *x = *(struct operation *const *)a;
+    const struct operation *y = *(struct operation *const *)b;
+    if (x->position != y->position)
+        return x->position < y->position ? -1 : 1;
+    return x->invoked < y->invoked ? -1 : x->invoked > y->invoked;
+}
+
+/* Lists the acknowledged operations by position. Returns false if one has no position, or if a
+ * client's operations are not in the order in which it sent them. */
+static bool sort_by_position(const struct history *h, struct operations *sorted)
+{
+    for (uint32_t i = 0; i < h->operations.n; i++) {
+        struct operation *o = h->operations.all[i];
+        if (o->fate != FATE_OK)
+            continue;
+        if (!has_position(o))
+            return false;
+        operations_add(sorted, o);
+    }
+    if (sorted->n == 0)
+        return false;
+    qsort(sorted->all, sorted->n, sizeof(struct operation *), by_position);
+    uint64_t *latest = must_alloc(h->clients.n, sizeof *latest);
+    bool ordered = true;
+    for (uint32_t i = 0; i < sorted->n && ordered; i++) {
+        const struct operation *o = sorted->all[i];
+        ordered = latest[o->client] <= o->invoked;
+        latest[o->client] = o->invoked;
+    }
+    free(latest);
+    return ordered;
+}
+
+/* Each operation takes effect as late as it can, which is when it or a successor completes. Only
+ * the operations whose outcome is unknown stay open, so only they need a search. */
+bool linear_tell_by_position(struct linear *l)
+{
+    struct operations sorted = {0};
+    uint32_t n = 0, next = 0;
+    bool possible = sort_by_position(l->history, &sorted);
+    struct told *all = possible ? events_to_tell(l, &n) : NULL;
+    for (const struct told *event = all; possible && event < all + n; event++) {
+        if (!has_position(event->operation)) {
+            tell(l, event);
+            continue;
+        }
+        while (possible && event->completes && next < sorted.n &&
+               by_position(&sorted.all[next], &event->operation) <= 0) {
+            struct operation *o = sorted.all[next++];
+            possible = o->invoked <= event->at;
+            linear_invoke(l, o);
+            linear_complete(l, o);
+        }
+    }
+    free(all);
+    free(sorted.all);
+    return possible;
 }
 
 /* Of few operations all keys are taken together. */
@@ -133,6 +211,7 @@ static void play_init(struct play *p, struct history *h, const uint32_t *base,
     p->place = must_alloc(h->keys.n, sizeof *p->place);
     p->told = in_order(all, n, &p->n);
     frontier_init(&p->frontier, &h->datatype, p->place);
+    p->frontier.deadline_ns = h->deadline_ns;
     for (uint32_t i = 0; i < n; i++)
         for (uint32_t k = 0; k < all[i]->n; k++) {
             uint32_t key = all[i]->actions[k].key;

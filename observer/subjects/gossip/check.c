@@ -271,6 +271,17 @@ static const struct invariant invariants[] = {
     {0},
 };
 
+/* This visits every node, so it runs at intervals and before each fault, and not for every event.
+ */
+static void poll_convergence(struct gossip_check *g)
+{
+    g->next_poll_at = g->check->now + 50 * NS_PER_MS;
+    if (g->checked_at != g->quiet_at)
+        gossip_check_convergence(g);
+    if (g->check->shutting_down)
+        gossip_explain_untested_agreement(g);
+}
+
 static void on_event(void *checker, const struct entry *e, int trace)
 {
     struct gossip_check *g = checker;
@@ -278,10 +289,8 @@ static void on_event(void *checker, const struct entry *e, int trace)
         g->too_many = true;
         return;
     }
-    if (g->seen && g->checked_at != g->quiet_at)
-        gossip_check_convergence(g);
-    if (g->seen && g->check->shutting_down)
-        gossip_explain_untested_agreement(g);
+    if (g->seen && (e->node == 0 || g->check->now >= g->next_poll_at))
+        poll_convergence(g);
     if (trace >= 0)
         on_trace(g, e, trace);
     else if (e->head.body == ORRERY__EVENT__BODY_START && e->node)

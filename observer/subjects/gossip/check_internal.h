@@ -72,6 +72,7 @@ struct gossip_check {
     /* The value of `quiet_at` at the last convergence check, so that each quiet period is checked
      * only once. */
     uint64_t checked_at;
+    uint64_t next_poll_at; /* When to look again at whether the cluster has had time to settle. */
     struct tracked_rumor rumors[RUMORS_TRACKED];
     uint32_t n_rumors; /* The total number of rumors published, which may exceed RUMORS_TRACKED. */
 };

@@ -246,8 +246,7 @@ void gossip_check_convergence(struct gossip_check *g)
 {
     uint32_t n = g->check->n < NODES_TRACKED ? g->check->n : NODES_TRACKED;
     double quiet = (double)(g->check->now - g->quiet_at) / 1e9;
-    /* Return early if it is too soon even with zero network delay. This avoids scanning the links
-     * for every event. */
+    /* If it is too soon even with zero network delay, the links need not be scanned. */
     if (!(quiet >= convergence_timeout(g, n, 0)))
         return;
     uint64_t transit_ns = g->check->base_latency_ns + faults_longest_delay(&g->check->faults);

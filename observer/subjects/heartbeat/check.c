@@ -32,8 +32,10 @@ static void take_gap(struct heartbeat_check *h, const struct entry *e)
     Heartbeat__Gap *g = heartbeat__gap__unpack(NULL, body.len, body.base);
     struct pair *p = g ? heartbeat_pair(h, e->node, g->peer) : NULL;
     if (p) {
-        if (!p->beats)
-            p->beats = must_alloc(RING_MAX, sizeof *p->beats);
+        if (p->n_beats == p->beats_cap && p->beats_cap < RING_MAX) {
+            p->beats_cap = p->beats_cap ? 2 * p->beats_cap : 4;
+            p->beats = must_grow(p->beats, p->n_beats, p->beats_cap, sizeof *p->beats);
+        }
         if (p->n_beats && g->number <= heartbeat_beat_ago(p, 0)->number)
             p->n_beats = 0; /* Another life of it. */
         p->beats[p->n_beats++ % RING_MAX] = (struct beat){h->check->now, g->number};
@@ -182,12 +184,10 @@ static void take_process(struct heartbeat_check *h, const struct entry *e)
 static void take_operator(struct heartbeat_check *h)
 {
     for (uint32_t i = 1; i <= h->n; i++) {
-        for (uint32_t k = 1; k <= h->check->n; k++) {
-            struct pair *p = heartbeat_pair(h, i, k);
-            if (p && h->check->witnesses[k - 1].removed)
-                p->due = 0;
-        }
         const struct witness *s = check_witness(h->check, i);
+        for (uint32_t k = 1; s->removed && k <= h->n; k++)
+            if (k != i)
+                heartbeat_pair(h, k, i)->due = 0;
         if (s->disturbed_at != h->check->now)
             continue;
         for (uint32_t k = 1; k <= h->check->n; k++)

@@ -24,6 +24,7 @@ struct pair {
     bool heard;            /* In this life. */
     uint64_t last_beat;    /* Ordinal of the newest beat's event; 0: none that was told. */
     struct beat *beats;    /* A ring of the newest RING_MAX. */
+    uint32_t beats_cap;    /* It grows up to RING_MAX, because there is one for every pair. */
     uint32_t n_beats;      /* Ever, since the last rebirth. */
     bool dirty;            /* The path from it to us may lose or hold back heartbeats. */
     uint64_t dirty_at;     /* Since when it is so, or is so no more. */
@@ -59,12 +60,26 @@ struct watcher {
     uint32_t n;
     uint64_t sent_at;    /* Its newest beat. */
     uint64_t held_up_at; /* It beat late: the machine was busy elsewhere. */
+    uint64_t next_due;   /* No `due` of its pairs is earlier; 0: none has one. */
+    /* The node whose Start event has the member list for this node, as of `roster_version`. */
+    uint32_t roster_node;
+    uint64_t roster_version;
+};
+
+/* The members in one node's Start event, without those that were removed later. */
+struct roster {
+    uint32_t node;
+    uint64_t version; /* The check's roster_version when this was filled in. */
+    uint32_t *places; /* By node - 1: its place, counted from 1, or 0 if it is not a member. */
+    uint32_t n_places;
+    uint32_t members;
 };
 
 struct heartbeat_check {
     struct check *check;
     struct watcher *watchers; /* By node - 1. */
     uint32_t n;
+    struct roster roster; /* The one that was used last. */
     uint64_t next_due;
     bool seen;
     bool agreement_checked;

@@ -79,17 +79,19 @@ static uint64_t limit_ns(struct heartbeat_check *h, uint32_t node, uint32_t peer
     }
 }
 
-static void set_due(struct heartbeat_check *h, struct pair *p, uint64_t due)
+static void set_due(struct heartbeat_check *h, struct watcher *w, struct pair *p, uint64_t due)
 {
     p->due = due;
-    if (due && due < h->next_due)
+    if (!w->next_due || due < w->next_due)
+        w->next_due = due;
+    if (due < h->next_due)
         h->next_due = due;
 }
 
 /* `peer` is dead and `node` ought to find out, from now on. */
 void heartbeat_expect(struct heartbeat_check *h, uint32_t node, uint32_t peer)
 {
-    const struct watcher *w = heartbeat_watcher(h, node);
+    struct watcher *w = heartbeat_watcher(h, node);
     const struct witness *s = check_witness(h->check, node);
     struct pair *p = heartbeat_pair(h, node, peer);
     if (!p)
@@ -103,50 +105,61 @@ void heartbeat_expect(struct heartbeat_check *h, uint32_t node, uint32_t peer)
         uint64_t from = p->n_beats ? heartbeat_beat_ago(p, 0)->at : 0;
         from = from + limit > h->check->now ? from : h->check->now;
         if (limit != NS_NEVER)
-            set_due(h, p, from + limit + slack);
+            set_due(h, w, p, from + limit + slack);
     } else if (w->rules.detector != HEARTBEAT__DETECTOR__LINK) {
         uint64_t limit = w->rules.dead_after_ns;
         /* The wait for a peer that was added later starts when that peer does. */
         uint64_t from = s->up_at, peer_up_at = check_witness(h->check, peer)->up_at;
         from = peer_up_at > from ? peer_up_at : from;
         from = from + limit > h->check->now ? from : h->check->now;
-        set_due(h, p, from + limit + slack);
+        set_due(h, w, p, from + limit + slack);
+    }
+}
+
+static void judge_due_of(struct heartbeat_check *h, struct finding *f, uint32_t node)
+{
+    struct watcher *w = &h->watchers[node - 1];
+    w->next_due = 0;
+    for (uint32_t peer = 1; peer <= w->n; peer++) {
+        struct pair *p = &w->pairs[peer - 1];
+        if (!p->due)
+            continue;
+        if (p->due >= h->check->now) {
+            set_due(h, w, p, p->due);
+            continue;
+        }
+        if (!heartbeat_watches(h, node, peer)) { /* The membership has changed since. */
+            p->due = 0;
+            continue;
+        }
+        const struct witness *dead = check_witness(h->check, peer);
+        f->judged++;
+        if (!p->suspected && h->check->witnesses[node - 1].holes) {
+            finding_unknown(f,
+                            "events of n%u are missing, and they may include its suspicion of n%u",
+                            node, peer);
+        } else if (!p->suspected) {
+            char after[32];
+            seconds_print(after, sizeof after, p->due - dead->down_at);
+            finding_refute(f, (uint64_t[]){p->last_beat, dead->down_ordinal}, 2,
+                           "n%u crashed, and %s later n%u still did not suspect it", peer, after,
+                           node);
+        }
+        p->due = 0;
     }
 }
 
 void heartbeat_judge_due(struct heartbeat_check *h)
 {
     struct finding *f = check_find(h->check, "heartbeat", "completeness");
-    uint64_t now = h->check->now;
     h->next_due = NS_NEVER;
-    for (uint32_t i = 0; i < h->n; i++)
-        for (uint32_t k = 0; k < h->watchers[i].n; k++) {
-            struct pair *p = &h->watchers[i].pairs[k];
-            if (!p->due)
-                continue;
-            if (p->due >= now) {
-                set_due(h, p, p->due);
-                continue;
-            }
-            if (!heartbeat_watches(h, i + 1, k + 1)) { /* The membership has changed since. */
-                p->due = 0;
-                continue;
-            }
-            const struct witness *dead = check_witness(h->check, k + 1);
-            f->judged++;
-            if (!p->suspected && h->check->witnesses[i].holes) {
-                finding_unknown(
-                    f, "events of n%u are missing, and they may include its suspicion of n%u",
-                    i + 1, k + 1);
-            } else if (!p->suspected) {
-                char after[32];
-                seconds_print(after, sizeof after, p->due - dead->down_at);
-                finding_refute(f, (uint64_t[]){p->last_beat, dead->down_ordinal}, 2,
-                               "n%u crashed, and %s later n%u still did not suspect it", k + 1,
-                               after, i + 1);
-            }
-            p->due = 0;
-        }
+    for (uint32_t node = 1; node <= h->n; node++) {
+        uint64_t due = h->watchers[node - 1].next_due;
+        if (due && due < h->check->now)
+            judge_due_of(h, f, node);
+        else if (due && due < h->next_due)
+            h->next_due = due;
+    }
 }
 
 static uint64_t later(uint64_t a, uint64_t b)

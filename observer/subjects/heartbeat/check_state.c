@@ -31,6 +31,7 @@ void heartbeat_check_free(void *judge)
         forget_pairs(&h->watchers[i]);
     for (int d = 0; d < HEARTBEAT_DETECTORS; d++)
         free(h->measures[d].detection_ns);
+    free(h->roster.places);
     free(h->watchers);
     free(h);
 }
@@ -122,33 +123,45 @@ void heartbeat_read_rules(struct rules *r, const Orrery__Instance *i)
     read_machines(r, i);
 }
 
-/* Its place among those that were not removed since, and how many these are. */
-static bool member_at(struct heartbeat_check *h, const Orrery__Start *s, uint32_t node, size_t *at,
-                      size_t *n)
+/* Running nodes learn of every added node, so the newest node's member list applies to all. */
+static uint32_t newest_member(const struct check *c, uint32_t self)
 {
-    bool found = false;
-    *n = 0;
-    for (size_t i = 0; i < s->n_members; i++) {
-        uint32_t member = s->members[i];
-        if (member == node) {
-            *at = *n;
-            found = true;
-        }
-        *n += member < 1 || member > h->check->n || !h->check->witnesses[member - 1].removed;
+    const Orrery__Start *own = c->witnesses[self - 1].start;
+    for (uint32_t node = c->n; own->edition >= 5 && own->n_members && node > self; node--) {
+        const Orrery__Start *other = c->witnesses[node - 1].start;
+        if (other && other->n_members >= own->n_members && other->members[0] == own->members[0])
+            return node;
     }
-    return found;
+    return self;
 }
 
-/* Running nodes learn of every added node, so the newest node's member list applies to all. */
-static const Orrery__Start *latest_roster(const struct heartbeat_check *h, const Orrery__Start *own)
+static void read_roster(struct roster *r, const struct check *c, uint32_t node)
 {
-    for (uint32_t node = h->check->n; own->edition >= 5 && own->n_members && node > own->node;
-         node--) {
-        const Orrery__Start *other = h->check->witnesses[node - 1].start;
-        if (other && other->n_members >= own->n_members && other->members[0] == own->members[0])
-            return other;
+    const Orrery__Start *s = c->witnesses[node - 1].start;
+    free(r->places);
+    *r = (struct roster){node, c->roster_version, must_alloc(c->n, sizeof *r->places), c->n, 0};
+    for (size_t i = 0; i < s->n_members; i++) {
+        uint32_t member = s->members[i];
+        if (member < 1 || member > c->n)
+            r->members++;
+        else if (!c->witnesses[member - 1].removed)
+            r->places[member - 1] = ++r->members;
     }
-    return own;
+}
+
+/* The result is cached, because it is needed for every pair of nodes. */
+static const struct roster *roster_of(struct heartbeat_check *h, uint32_t node)
+{
+    const struct check *c = h->check;
+    struct watcher *w = heartbeat_watcher(h, node);
+    struct roster *r = &h->roster;
+    if (w->roster_version != c->roster_version) {
+        w->roster_node = newest_member(c, node);
+        w->roster_version = c->roster_version;
+    }
+    if (r->node != w->roster_node || r->version != c->roster_version || r->n_places != c->n)
+        read_roster(r, c, w->roster_node);
+    return r;
 }
 
 bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
@@ -156,15 +169,13 @@ bool heartbeat_watches(struct heartbeat_check *h, uint32_t node, uint32_t peer)
     const struct rules *r = &heartbeat_watcher(h, node)->rules;
     const struct witness *s = check_witness(h->check, node);
     const struct pair *p = heartbeat_pair(h, node, peer);
-    size_t me;
-    size_t other;
-    size_t n;
     if (!r->told || !s->start || !p || s->removed || check_witness(h->check, peer)->removed)
         return false;
-    const Orrery__Start *roster = latest_roster(h, s->start);
-    if (!member_at(h, roster, node, &me, &n) || !member_at(h, roster, peer, &other, &n))
+    const struct roster *roster = roster_of(h, node);
+    uint32_t me = roster->places[node - 1], other = roster->places[peer - 1];
+    if (!me || !other)
         return p->heard && !r->ring;
-    size_t behind = (me + n - other) % n;
+    uint32_t behind = (me + roster->members - other) % roster->members;
     return !r->ring || behind <= r->neighbours;
 }
 

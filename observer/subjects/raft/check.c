@@ -72,12 +72,17 @@ static bool of_entries(const struct invariant *i)
            strcmp(i->name, "election-majority") != 0;
 }
 
-enum { ELECTED, STEPPED_DOWN, BALLOT, MEMBERSHIP, COMMITTED, APPLIED, COMPACTED };
+enum { ELECTED, STEPPED_DOWN, BALLOT, MEMBERSHIP, COMMITTED, APPLIED, COMPACTED, COMPLETE };
 static const char *const traces[] = {
-    [ELECTED] = "raft.Elected",     [STEPPED_DOWN] = "raft.SteppedDown",
-    [BALLOT] = "raft.Ballot",       [MEMBERSHIP] = "raft.Membership",
-    [COMMITTED] = "raft.Committed", [APPLIED] = "raft.Applied",
-    [COMPACTED] = "raft.Compacted", NULL,
+    [ELECTED] = "raft.Elected",
+    [STEPPED_DOWN] = "raft.SteppedDown",
+    [BALLOT] = "raft.Ballot",
+    [MEMBERSHIP] = "raft.Membership",
+    [COMMITTED] = "raft.Committed",
+    [APPLIED] = "raft.Applied",
+    [COMPACTED] = "raft.Compacted",
+    [COMPLETE] = "history.Complete",
+    NULL,
 };
 
 static void *raft_check_new(struct check *c)
@@ -90,8 +95,10 @@ static void *raft_check_new(struct check *c)
 static void raft_check_free(void *judge)
 {
     struct raft_check *r = judge;
-    for (uint32_t i = 0; i < r->n; i++)
+    for (uint32_t i = 0; i < r->n; i++) {
         chain_free(&r->nodes[i].chain);
+        raft_order_reset(&r->nodes[i]);
+    }
     for (uint32_t i = 0; i < r->n_clusters; i++) {
         chain_free(&r->clusters[i]->committed);
         free(r->clusters[i]);
@@ -146,6 +153,8 @@ static void take_start(struct raft_check *r, uint32_t node)
     n->told = s->start->level == ORRERY__LEVEL__LEVEL_FULL;
     n->lost = n->unsynced = n->unled = false;
     raft_log_reset(r, n, 0);
+    raft_order_reset(n);
+    check_witness(r->check, node)->tracks_proposals = n->told;
     for (size_t k = 0; k < i->n_logs; k++)
         if (strcmp(i->logs[k], "log") == 0)
             n->log = (uint32_t)k;
@@ -434,6 +443,7 @@ static void take_compacted(struct raft_check *r, struct raft_node *n, const stru
         compare_digests(r, c, &new);
     if (!wire_number(m, 5))
         return;
+    raft_order_applied(r, n, index);
     if (!n->lost && (!chain_at(&n->chain, index) || !chain_at(&c->committed, index) ||
                      raft_logs_differ(r, n->cluster, &n->chain, &c->committed, index)))
         raft_log_reset_to_snapshot(r, n, index);
@@ -462,6 +472,11 @@ static void take_trace(struct raft_check *r, struct raft_node *n, const struct e
     case APPLIED:
         if (raft_log_known(n))
             take_applied(r, n, e, m);
+        raft_order_applied(r, n, wire_number(m, 1));
+        break;
+    case COMPLETE:
+        if (n->told)
+            raft_order_completed(r, n, e);
         break;
     case COMPACTED:
         take_compacted(r, n, e, m);
@@ -499,6 +514,7 @@ static void raft_check_entry(void *judge, const struct entry *e, int trace)
                      wire_number(e->head.payload, RECOVERED_LAST);
     if (!n || (e->head.instance != n->instance && !recovered))
         return;
+    raft_order_event(r, n, e);
     switch ((int)e->head.body) {
     case ORRERY__EVENT__BODY_RECOVERED:
         raft_log_recovered(r, n, e);

@@ -31,6 +31,19 @@ struct raft_cluster {
     uint64_t n_saved;
 };
 
+/* What check_order.c needs to match a node's replies to its log entries. */
+struct raft_replies {
+    uint64_t session;   /* The session in which the node proposes its clients' commands. */
+    uint64_t sequence;  /* The latest sequence number of that session that the node has applied. */
+    uint64_t forwarded; /* The session of the Forward message that this step handles, or 0. */
+    uint64_t applied;
+    struct buf proposals;   /* A struct proposal for each of its entries that is not applied yet. */
+    struct buf completions; /* The ordinals of this step's history.Complete events. */
+    /* The indexes of applied entries whose replies wait until the node's vote is durable. */
+    struct buf held;
+    bool releases_held; /* This step handles the end of that wait. */
+};
+
 struct raft_node {
     bool ours;
     bool told; /* True if the node's events include its log entries. */
@@ -59,6 +72,7 @@ struct raft_node {
     uint32_t outgoing[MEMBERS_SHOWN_MAX];
     uint32_t n_voters;
     uint32_t n_outgoing;
+    struct raft_replies replies;
 };
 
 struct raft_check {
@@ -99,5 +113,12 @@ void raft_log_truncate(struct raft_check *r, struct raft_node *n, const struct e
  * was lost. */
 void raft_log_recovered(struct raft_check *r, struct raft_node *n, const struct entry *e);
 void raft_on_missing_events(void *checker, uint32_t node);
+
+/* check_order.c tells the history checker where each request belongs in the log. */
+
+void raft_order_event(struct raft_check *r, struct raft_node *n, const struct entry *e);
+void raft_order_completed(struct raft_check *r, struct raft_node *n, const struct entry *e);
+void raft_order_applied(struct raft_check *r, struct raft_node *n, uint64_t index);
+void raft_order_reset(struct raft_node *n); /* It also frees the memory. */
 
 #endif

@@ -59,7 +59,8 @@ void raft_on_missing_events(void *checker, uint32_t node)
 }
 
 /* Checks the log matching property. If two logs have an entry with the same index and term, they
- * must be identical up to that entry. */
+ * must be identical up to that entry. The logs that already have the entry were compared when they
+ * got it, so one of them stands for all. */
 static void check_log_matching(struct raft_check *r, const struct raft_node *n,
                                const struct entry *e, uint64_t index)
 {
@@ -78,6 +79,7 @@ static void check_log_matching(struct raft_check *r, const struct raft_node *n,
                            "n%u and n%u both have entry %" PRIu64 " with term %" PRIu64
                            ", but their logs differ at or before that entry",
                            e->node, i + 1, index, term);
+        return;
     }
 }
 

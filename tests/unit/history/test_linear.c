@@ -254,9 +254,23 @@ static bool may_be_lenient(const struct toy_history *t)
     return t->expiring > 0 && t->unknown > 0;
 }
 
+/* Positions come from the store, so random ones must never make a wrong history pass. */
+static bool passes_with_random_positions(struct history *h, uint64_t seed)
+{
+    struct random r = random_split(seed, 78);
+    struct linear l;
+    uint64_t steps = 1000000;
+    for (uint32_t i = 0; i < h->operations.n; i++)
+        h->operations.all[i]->position = 1 + i + random_below(&r, 3);
+    linear_init(&l, h, false);
+    bool passes = linear_tell_by_position(&l) && linear_run(&l, &steps) == PROGRESS_DONE;
+    linear_free(&l);
+    return passes;
+}
+
 static void small_histories_are_judged_as_defined(void **state)
 {
-    uint32_t refuted = 0;
+    uint32_t refuted = 0, by_position = 0;
     (void)state;
     for (uint64_t seed = 1; seed <= 12000 / SLOWNESS; seed++) {
         struct toy_history t = {
@@ -287,12 +301,17 @@ static void small_histories_are_judged_as_defined(void **state)
         assert_true(expected || t.mutant != TOY_SOUND);
         if (p == PROGRESS_REFUTED)
             counter_example_is_small(&h, &l, &text);
+        if (passes_with_random_positions(&h, seed)) {
+            assert_int_equal(p, PROGRESS_DONE);
+            by_position++;
+        }
         refuted += !expected;
         linear_free(&l);
         history_free(&h);
         buf_free(&text);
     }
     assert_in_range(refuted, 500 / SLOWNESS, 9000 / SLOWNESS);
+    assert_true(by_position >= 500 / SLOWNESS);
 }
 
 /* Random results: refuted more often than not, and for reasons that no mutant has. */
@@ -441,6 +460,13 @@ static void of_many_explanations_one_is_found(void **state)
         assert_int_equal(j.verdict, VERDICT_UNKNOWN);
         assert_non_null(strstr(j.sentence, "limit of 2 slices; it had explained "));
         judgement_free(&j);
+        h.deadline_ns = 1; /* A deadline in the past stops the search at its first choice. */
+        steps = UINT64_MAX;
+        linear_init(&l, &h, false);
+        linear_tell(&l);
+        assert_int_equal(linear_run(&l, &steps), PROGRESS_MORE);
+        assert_true(l.judged < 10);
+        linear_free(&l);
         history_free(&h);
         buf_free(&text);
     }
