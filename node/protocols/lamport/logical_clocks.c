@@ -1,6 +1,8 @@
 /* Timestamps every event with a Lamport clock, a vector clock and a hybrid logical clock. */
 #include "protocols/lamport/state.h"
 
+#include "core/helpers.h"
+
 #include <string.h>
 
 enum { RESERVATION_SIZE = 100 };
@@ -62,8 +64,10 @@ void clocks_recover(struct lamport *process, struct bytes record, struct out *ou
 {
     const Lamport__Reserved *m =
         (const Lamport__Reserved *)out_unpack(out, &lamport__reserved__descriptor, record);
-    if (!m)
+    if (!m) {
+        out_skip_record(out, process->self, record);
         return;
+    }
     if (m->number > process->reserved)
         process->reserved = m->number;
     if (m->hybrid_ns > process->clocks.hybrid.time_ns)

@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "core/helpers.h"
 #include "core/old_bugs.h"
 #include "raft_impl.h"
 
@@ -12,57 +13,60 @@ void need_machine(struct raft *r)
     r->machine.replicated = true;
 }
 
-static void recover_term(struct raft *r, const struct input *in, struct out *out)
+static bool recover_term(struct raft *r, const struct input *in, struct out *out)
 {
     const Raft__Term *m =
         (const Raft__Term *)(const void *)out_unpack(out, &raft__term__descriptor, in->record.body);
-    CHECK(m && m->term >= r->term); /* A vote that cannot be read must not be given again. */
+    if (!m || m->term < r->term)
+        return false;
     r->term = m->term;
     r->voted_for = m->voted_for;
     r->last_vote = r->durable_vote = in->record.at;
+    return true;
 }
 
-static void recover_snapshot(struct raft *r, const struct input *in, struct out *out)
+static bool recover_snapshot(struct raft *r, const struct input *in, struct out *out)
 {
     struct image_head head;
     struct image *i = &r->image;
     struct bytes packed = in->record.body;
-    bool read = image_read(packed, &head) && head.index == in->record.at;
-    CHECK(read);
+    if (!image_read(packed, &head) || head.index != in->record.at)
+        return false;
     i->bytes = memory_alloc(r->memory, packed.len);
     CHECK(i->bytes);
     memcpy(i->bytes, packed.base, packed.len);
     i->len = i->cap = packed.len;
     i->index = head.index;
     i->term = head.term;
-    bool loaded = image_load(r, bytes_of(i->bytes, i->len), &head);
-    CHECK(loaded);
+    if (!image_load(r, bytes_of(i->bytes, i->len), &head))
+        return false;
     entries_reset(&r->entries, head.index, head.term);
     r->commit = r->applied = head.index;
     members_reset(r, head.members_index, &head.members, out);
+    return true;
 }
 
-static void recover_entry(struct raft *r, const struct input *in, struct out *out)
+static bool recover_entry(struct raft *r, const struct input *in, struct out *out)
 {
-    CHECK(in->record.at == entries_last(&r->entries) + 1);
-    bool pushed = entries_push(&r->entries, in->record.body);
-    CHECK(pushed);
+    if (in->record.at != entries_last(&r->entries) + 1 ||
+        !entries_push(&r->entries, in->record.body))
+        return false;
     struct entry_parts parts;
     struct members members;
     (void)entry_parse(in->record.body, &parts);
     if (parts.kind == RAFT__KIND__MEMBERS && members_parse(parts.members, &members))
         members_appended(r, in->record.at, &members, out);
+    return true;
 }
 
 void raft_recover(struct raft *r, const struct input *in, struct out *out)
 {
     need_machine(r);
-    if (in->record.log == LOG_VOTE)
-        recover_term(r, in, out);
-    else if (in->kind == INPUT_SNAPSHOT)
-        recover_snapshot(r, in, out);
-    else
-        recover_entry(r, in, out);
+    bool recovered = in->record.log == LOG_VOTE   ? recover_term(r, in, out)
+                     : in->kind == INPUT_SNAPSHOT ? recover_snapshot(r, in, out)
+                                                  : recover_entry(r, in, out);
+    if (!recovered)
+        out_skip_record(out, r->self, in->record.body);
 }
 
 /* In a new cluster nobody can lead yet: one need not wait for silence. It begins with pre-votes,

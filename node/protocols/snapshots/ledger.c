@@ -80,29 +80,16 @@ static bool is_well_formed(uint8_t type, const Snapshots__Record *r)
     return type == RECORD_OPENING || type == RECORD_INITIATION;
 }
 
-/* A disk from a larger cluster can name a bank that no longer exists. The channel is gone, but the
- * money has moved, and the later records depend on the balance. */
-static void apply_to_balance_only(struct bank *bank, uint8_t type, const Snapshots__Message *m)
-{
-    if (type == RECORD_PAYMENT)
-        bank->balance -= m->transfer->amount;
-    else if (type == RECORD_DELIVERY && m->kind_case == SNAPSHOTS__MESSAGE__KIND_TRANSFER)
-        bank->balance += m->transfer->amount;
-}
-
 void ledger_recover(struct bank *bank, const struct input *in, struct out *out)
 {
     const Snapshots__Record *record =
         (Snapshots__Record *)out_unpack(out, &snapshots__record__descriptor, in->record.body);
     const bool usable = record && is_well_formed(in->record.type, record) && is_bank(bank);
     bank->position = in->record.at;
-    if (usable && record->peer < bank->n_banks) {
+    if (usable && record->peer < bank->n_banks)
         apply(bank, in->record.type, record, out);
-        return;
-    }
-    if (usable)
-        apply_to_balance_only(bank, in->record.type, record->message);
-    out_skip_record(out, bank->id, in->record.body);
+    else
+        out_skip_record(out, bank->id, in->record.body);
 }
 
 /* The opening balance is logged, so that changing the setting later cannot create money. */

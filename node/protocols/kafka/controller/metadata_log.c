@@ -15,6 +15,7 @@
  * In kafka.proto, Placed announces a committed record and Wanted forwards a proposal. */
 #include "base/check.h"
 #include "codec/resp.h"
+#include "core/helpers.h"
 #include "core/old_bugs.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
@@ -274,8 +275,12 @@ static void append_as_sequencer(struct broker *broker, struct bytes record, stru
 
 void metadata_log_recover(struct broker *broker, const struct input *in, struct out *out)
 {
-    apply_record(broker, broker->metadata.last_applied + 1, decode_record(in->record.body, out),
-                 out);
+    const KafkaMetadata__Change *change = (const KafkaMetadata__Change *)out_unpack(
+        out, &kafka_metadata__change__descriptor, in->record.body);
+    if (change)
+        apply_record(broker, broker->metadata.last_applied + 1, change, out);
+    else
+        out_skip_record(out, broker->self, in->record.body);
 }
 
 /* Sends the oldest proposal to the sequencer, the broker that keeps the metadata log when there is

@@ -4,6 +4,7 @@
  * Compacted batches are in a separate log. The cleaner alternates between two such logs, so the
  * previous output stays intact while it writes the next. */
 #include "base/check.h"
+#include "core/helpers.h"
 #include "core/step_memory.h"
 #include "protocols/kafka/state.h"
 
@@ -75,12 +76,13 @@ static void free_replica(struct broker *broker, struct replica *replica)
 
 /* --- recovery --- */
 
-static void recover_producers(struct log_index *log, const Kafka__Head *head, struct out *out)
+static bool recover_producers(struct log_index *log, const Kafka__Head *head, struct out *out)
 {
     struct producer_state *all = step_alloc(out, head->n_producers * sizeof *all);
     for (size_t i = 0; i < head->n_producers; i++) {
         const Kafka__Head__Producer *m = head->producers[i];
-        CHECK(m->n_batches <= PRODUCER_BATCHES);
+        if (m->n_batches > PRODUCER_BATCHES)
+            return false;
         all[i] = (struct producer_state){.id = m->id,
                                          .last_batch_offset = m->newest,
                                          .coordinator_epoch = m->coordinator_epoch,
@@ -90,15 +92,16 @@ static void recover_producers(struct log_index *log, const Kafka__Head *head, st
             all[i].batches[k] = (struct batch_metadata){
                 m->batches[k]->offset, m->batches[k]->sequence, m->batches[k]->count};
     }
-    CHECK(log_index_restore_producers(log, all, (uint32_t)head->n_producers));
+    return log_index_restore_producers(log, all, (uint32_t)head->n_producers);
 }
 
-static void recover_header(struct broker *broker, const struct input *in, struct out *out)
+static bool recover_header(struct broker *broker, const struct input *in, struct out *out)
 {
     const Kafka__Head *head =
         (const Kafka__Head *)out_unpack(out, &kafka__head__descriptor, in->record.body);
     uint32_t number = in->record.log - LOGS_MAX;
-    CHECK(head);
+    if (!head)
+        return false;
     if (broker->replica_by_log[number])
         free_replica(broker, broker->replica_by_log[number]);
     struct replica *replica =
@@ -106,20 +109,21 @@ static void recover_header(struct broker *broker, const struct input *in, struct
     replica->base = in->record.at + 1;
     log_index_init(&replica->log, broker->memory, head->start);
     for (size_t i = 0; i < head->n_epochs; i++)
-        CHECK(log_index_add_epoch(&replica->log, head->epochs[i]->epoch, head->epochs[i]->start));
-    recover_producers(&replica->log, head, out);
+        if (!log_index_add_epoch(&replica->log, head->epochs[i]->epoch, head->epochs[i]->start))
+            return false;
+    return recover_producers(&replica->log, head, out);
 }
 
 /* Replays one record of a compacted log into a separate index. These are the partition's oldest
  * batches, but the store replays them after the partition's main log. */
-static void recover_compacted_record(struct broker *broker, const struct input *in, struct out *out)
+static bool recover_compacted_record(struct broker *broker, const struct input *in, struct out *out)
 {
     uint32_t number = in->record.log - LOGS_MAX - PARTITIONS_MAX;
     struct replica *replica = broker->replica_by_log[number / 2];
     struct record_batch batch;
     if (!replica) {
         broker->orphaned_logs[number] = true;
-        return;
+        return true;
     }
     if (!replica->recovered)
         replica->recovered = memory_alloc(broker->memory, 2 * sizeof *replica->recovered);
@@ -133,31 +137,38 @@ static void recover_compacted_record(struct broker *broker, const struct input *
     if (in->record.type == SEAL) {
         const Kafka__Pass *m =
             (const Kafka__Pass *)out_unpack(out, &kafka__pass__descriptor, in->record.body);
-        CHECK(m);
+        if (!m)
+            return false;
         compaction->output.pass = m->number;
         compaction->end = m->end;
-        return;
+        return true;
     }
-    CHECK(record_batch_read(in->record.body, &batch) == 1 &&
-          log_index_append(&compaction->log, &batch, compaction->output.n == 0));
-    compaction->output.n++;
+    bool first = compaction->output.n++ == 0;
+    return record_batch_read(in->record.body, &batch) == 1 &&
+           log_index_append(&compaction->log, &batch, first);
+}
+
+static bool recover_batch(struct broker *broker, const struct input *in)
+{
+    struct record_batch batch;
+    struct replica *replica = broker->replica_by_log[in->record.log - LOGS_MAX];
+    return replica && record_batch_read(in->record.body, &batch) == 1 &&
+           log_index_append(&replica->log, &batch, in->record.type == SEGMENT_START);
 }
 
 /* Replays one stored record during recovery. The store has already verified the checksums, so a
  * malformed record here is a bug in the broker. */
 void replica_recover(struct broker *broker, const struct input *in, struct out *out)
 {
-    struct record_batch batch;
-    uint32_t number = in->record.log - LOGS_MAX;
-    if (number >= PARTITIONS_MAX) {
-        recover_compacted_record(broker, in, out);
-    } else if (in->kind == INPUT_SNAPSHOT || in->record.type == HEADER) {
-        recover_header(broker, in, out);
-    } else {
-        CHECK(record_batch_read(in->record.body, &batch) == 1);
-        struct replica *replica = broker->replica_by_log[number];
-        CHECK(replica && log_index_append(&replica->log, &batch, in->record.type == SEGMENT_START));
-    }
+    bool recovered;
+    if (in->record.log - LOGS_MAX >= PARTITIONS_MAX)
+        recovered = recover_compacted_record(broker, in, out);
+    else if (in->kind == INPUT_SNAPSHOT || in->record.type == HEADER)
+        recovered = recover_header(broker, in, out);
+    else
+        recovered = recover_batch(broker, in);
+    if (!recovered)
+        out_skip_record(out, broker->self, in->record.body);
 }
 
 /* Drops the batches below `offset` from memory. Returns how many were in the compacted log. */
