@@ -60,3 +60,11 @@ uint32_t capacity_max_nodes(const struct capacity *c)
     nodes = fit < nodes ? fit : nodes;
     return nodes > 0 ? (uint32_t)nodes : 1;
 }
+
+uint32_t capacity_nodes_in_memory(struct footprint f, uint64_t bytes)
+{
+    uint64_t n = 1;
+    while (n <= UINT16_MAX && n * (f.node_bytes + n * f.pair_bytes) <= bytes)
+        n++;
+    return (uint32_t)(n - 1);
+}

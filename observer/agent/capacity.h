@@ -18,4 +18,11 @@ void capacity_apply_cgroup_limits(struct capacity *c, const char *folder);
 /* Returns how many nodes fit within `c`. The result is at least 1. */
 uint32_t capacity_max_nodes(const struct capacity *c);
 
+/* A cluster of n nodes needs n * node_bytes + n * n * pair_bytes of memory. */
+struct footprint {
+    uint64_t node_bytes, pair_bytes;
+};
+/* Returns how many nodes fit in `bytes`. */
+uint32_t capacity_nodes_in_memory(struct footprint f, uint64_t bytes);
+
 #endif

@@ -74,15 +74,21 @@ static struct cluster_instance copy_instance(const struct cluster_instance *from
     return copy;
 }
 
+bool instance_has_setting(const struct cluster_instance *in, const char *setting)
+{
+    bool has = false;
+    for (size_t i = 0; setting && i < in->n_settings; i++) {
+        char *original = setting_original(in->protocol, in->settings[i]);
+        has = has || strcmp(original, setting) == 0;
+        free(original);
+    }
+    return has;
+}
+
 static const char *const *beside_of(const struct cluster_instance *in)
 {
     const struct subject *subject = subject_find(in->protocol);
-    bool has = subject && !subject->beside_if;
-    for (size_t i = 0; subject && subject->beside_if && i < in->n_settings; i++) {
-        char *setting = setting_original(in->protocol, in->settings[i]);
-        has = has || strcmp(setting, subject->beside_if) == 0;
-        free(setting);
-    }
+    bool has = subject && (!subject->beside_if || instance_has_setting(in, subject->beside_if));
     return has ? subject->beside : NULL;
 }
 

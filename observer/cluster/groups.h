@@ -24,6 +24,9 @@ void groups_with_clients(struct with_clients *c, const struct cluster_group *its
 void groups_copy(struct groups *g, const struct cluster_group *all, size_t n);
 void groups_free(struct groups *g);
 
+/* Returns whether the instance was given "KEY=VALUE", under any name of the key. NULL never is. */
+bool instance_has_setting(const struct cluster_instance *in, const char *setting);
+
 uint32_t groups_nodes(const struct cluster_group *all, size_t n); /* Of all of them. */
 /* Group of a node that is there from the beginning: they are numbered in the order of the groups.
  */

@@ -2,10 +2,12 @@
 
 #include <errno.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stddef.h>
 #include <sys/eventfd.h>
 
 #include "base/check.h"
+#include "io/shutdown.h"
 
 static const int shutdown_signals[] = {SIGINT, SIGTERM, SIGHUP};
 
@@ -14,11 +16,18 @@ enum { SIGNALS = sizeof shutdown_signals / sizeof shutdown_signals[0] };
 /* An eventfd that counts unhandled signals. It is never closed, because another thread may still be
  * in count_signal(). */
 static int counter = -1;
+static atomic_bool requested;
+
+bool shutdown_is_requested(void)
+{
+    return requested;
+}
 
 static void count_signal(int number)
 {
     int before = errno;
     (void)number;
+    requested = true;
     (void)eventfd_write(counter, 1);
     errno = before;
 }
@@ -45,6 +54,7 @@ void shutdown_signals_open(struct ending *e, uv_loop_t *loop, void (*asked)(void
     if (counter < 0)
         counter = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK | EFD_SEMAPHORE);
     CHECK(counter >= 0);
+    requested = false;
     e->asked = asked;
     e->ctx = ctx;
     e->heard.data = e;

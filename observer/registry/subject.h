@@ -180,6 +180,14 @@ struct subject {
     /* The settings that a node reads only when it starts, and those that it reads only when it
      * starts with an empty disk. Each is a comma-separated list of keys, or NULL. */
     const char *read_at_start, *read_at_first_start;
+    /* The settings that determine which nodes hold the data, as a NULL-terminated list of
+     * "KEY=DEFAULT". A --disk folder records them, and it cannot be reopened with other values. */
+    const char *const *layout;
+    bool grows; /* An added node is a full member, so a --disk folder may reopen with more nodes. */
+    /* The memory that a simulated cluster needs for each ordered pair of nodes, or 0 for the usual
+     * amount. The usual amount also applies with the "KEY=VALUE" setting in `sparse_if`. */
+    uint32_t pair_bytes;
+    const char *sparse_if;
     /* The settings whose change in a running cluster gives up a guarantee. The array ends with an
      * entry whose keys are NULL. */
     const struct setting_risk *risks;

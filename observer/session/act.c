@@ -430,7 +430,7 @@ static int carry_out(struct session *s, const Orrery__Command *command, uint64_t
     return error;
 }
 
-/* Refuses to add more servers than the protocol of the cluster's first group supports. */
+/* Refuses to add more nodes than fit in memory, or more servers than their protocol supports. */
 static bool has_room(const struct session *s, const Orrery__Command *command, char *why,
                      size_t why_size)
 {
@@ -438,9 +438,11 @@ static bool has_room(const struct session *s, const Orrery__Command *command, ch
         return true;
     const struct cluster *c = s->cluster;
     const char *servers = c->ops->group(c, 0);
+    uint64_t nodes = command->add->has_count ? command->add->count : 1;
+    if (!limits_allow_nodes(s, c->ops->nodes(c) + nodes, why, why_size))
+        return false;
     if (command->add->group && strcmp(command->add->group, servers) != 0)
         return true;
-    uint64_t nodes = command->add->has_count ? command->add->count : 1;
     struct cluster_node node;
     for (uint32_t i = 1; i <= c->ops->nodes(c); i++)
         nodes += c->ops->node(c, i, &node) && strcmp(node.group, servers) == 0;
@@ -527,6 +529,8 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     if (error == 0 && command->verb_case == ORRERY__COMMAND__VERB_SET && command->set->n_nodes)
         settings_append_notes(s, protocol_set(s, command->set, 0), command->set, why, why_size);
     program_rename_nodes(s, why, why_size);
+    if (error == 0 && s->options.acted)
+        s->options.acted(s->options.ctx, command);
     buf_free(&printed);
     orrery__command__free_unpacked(command, NULL);
     return error;

@@ -67,8 +67,8 @@ static bool relive_step(struct session *s)
     const Orrery__LabTold *told = past_told(past, &stop);
     uint64_t step = s->simulated_ns + STEP_NS;
     s->simulated_ns = step < stop ? step : stop;
-    cluster_sim_run(s->cluster, s->simulated_ns);
-    if (s->simulated_ns < stop)
+    limits_simulate(s, s->simulated_ns);
+    if (s->simulated_ns < stop || s->ending)
         return false;
     if (command || told)
         past_next(past);

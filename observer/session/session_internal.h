@@ -3,6 +3,7 @@
 #define ORRERY_SESSION_SESSION_INTERNAL_H
 
 #include "base/random.h"
+#include "cluster/groups.h"
 #include "cluster/units.h"
 #include "session/session.h"
 #include "storage/run_files.h"
@@ -65,7 +66,9 @@ struct session {
     uint64_t last_tick_ns; /* Of the machine's clock. */
     uint64_t last_news_ns; /* When viewers were last given what is new. */
     uint64_t simulated_ns;
-    bool reliving; /* A fork that has not come to its instant. */
+    uint64_t step_began_ns; /* Of the machine's clock. */
+    struct groups groups;   /* A copy of those in `options`, which need not outlive the start. */
+    bool reliving;          /* A fork that has not come to its instant. */
     bool fast_forward;
     bool told_ready;
     bool ending;
@@ -97,6 +100,14 @@ enum {
 
 /* session.c */
 void tell_ready(struct session *s, bool up, const char *sentence);
+
+/* limits.c */
+/* Simulates up to `until_ns`. In a large cluster, one step can take seconds, so this ends the run
+ * if the user interrupts it or its deadline passes in the meantime. */
+void limits_simulate(struct session *s, uint64_t until_ns);
+/* Return false and a sentence if the cluster cannot start with its options, or have more nodes. */
+bool limits_allow_start(const struct session *s, char *why, size_t why_size);
+bool limits_allow_nodes(const struct session *s, uint64_t nodes, char *why, size_t why_size);
 
 /* relive.c */
 void relive_begin(struct session *s); /* Its cluster is that of the other run. */

@@ -3,6 +3,7 @@
 #include "agent/load.h"
 #include "cluster/cluster.h"
 #include "io/channel.h"
+#include "io/shutdown.h"
 #include "io/timer.h"
 #include "lab/catalog/lint.h"
 
@@ -28,6 +29,19 @@ bool cluster_fits_machine(uint32_t nodes, char *why, size_t why_size)
 {
     (void)nodes;
     (void)snprintf(why, why_size, "%s", no_processes);
+    return false;
+}
+
+/* The page limits the size of its clusters itself. */
+bool cluster_fits_memory(const struct cluster_instance *in, uint64_t nodes, bool local_processes,
+                         char *why, size_t why_size)
+{
+    (void)in, (void)nodes, (void)local_processes, (void)why, (void)why_size;
+    return true;
+}
+
+bool shutdown_is_requested(void)
+{
     return false;
 }
 

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/resource.h>
 
 static char text[32768];
 
@@ -56,31 +57,21 @@ static void a_command_names_the_node_that_is_down(void **state)
     assert_non_null(strstr(text, "n2 is down"));
 }
 
-static void a_bank_keeps_its_balance_in_a_smaller_cluster(void **state)
+static void a_cluster_cannot_exceed_the_memory(void **state)
 {
     struct lab *l = *state;
-    char disk[128], line[1024];
-    (void)snprintf(disk, sizeof disk, "%s/disks", l->home);
-    BEGIN(l, "snapshots", "--nodes", "3", "--disk", disk, "--set", "every_ms=0");
-    lab_wait(l, LAB_DO(l, "do", "n1", "pay", "n3", "10"), "snapshots.Received", NULL, 0);
-    lab_killed(l);
-    BEGIN(l, "snapshots", "--nodes", "2", "--disk", disk, "--set", "every_ms=0");
-    lab_wait(l, 1, "violation node=n1", NULL, 0);
-    lab_wait(l, LAB_DO(l, "do", "n1", "snapshot"), "snapshots.Completed", line, sizeof line);
-    assert_int_equal((int)json_number(line, "total"), 190);
-}
-
-static void replicas_agree_in_a_smaller_cluster(void **state)
-{
-    struct lab *l = *state;
-    char disk[128];
-    (void)snprintf(disk, sizeof disk, "%s/disks", l->home);
-    BEGIN(l, "pbft", "--nodes", "5", "--disk", disk, "--set", "faulty=none", "--set", "primary=5");
-    lab_wait(l, LAB_DO(l, "do", "n1", "request"), "pbft.Committed node=n1", NULL, 0);
-    lab_killed(l);
-    BEGIN(l, "pbft", "--nodes", "2", "--disk", disk, "--set", "faulty=none");
-    lab_wait(l, 1, "violation node=n1", NULL, 0);
-    lab_wait(l, LAB_DO(l, "do", "n1", "request"), "pbft.Committed", NULL, 0);
+    struct rlimit usual;
+    /* Every pair of nodes costs memory, so no machine has enough for this many. */
+    assert_int_equal(LAB_RUN(l, text, "sandbox", "heartbeat", "--sim", "--nodes", "65535"), 2);
+    assert_non_null(strstr(text, "; use at most "));
+    if (SLOWNESS > 1) /* A sanitizer needs terabytes of address space. */
+        return;
+    assert_int_equal(getrlimit(RLIMIT_AS, &usual), 0);
+    assert_int_equal(setrlimit(RLIMIT_AS, &(struct rlimit){1500000000, usual.rlim_max}), 0);
+    BEGIN(l, "heartbeat", "--sim", "--nodes", "2");
+    assert_int_equal(setrlimit(RLIMIT_AS, &usual), 0);
+    assert_int_equal(LAB_RUN(l, text, "add", "1000"), 1);
+    assert_non_null(strstr(text, "do not fit in the 1.5 GB of address space"));
 }
 
 static void a_quorum_cannot_exceed_the_cluster(void **state)
@@ -98,8 +89,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         AT_HOME(a_recovering_node_carries_out_commands),
         AT_HOME(a_command_names_the_node_that_is_down),
-        AT_HOME(a_bank_keeps_its_balance_in_a_smaller_cluster),
-        AT_HOME(replicas_agree_in_a_smaller_cluster),
+        AT_HOME(a_cluster_cannot_exceed_the_memory),
         AT_HOME(a_quorum_cannot_exceed_the_cluster),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

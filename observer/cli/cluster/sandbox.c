@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "base/now.h"
+#include "cli/cluster/disk_folder.h"
 #include "cli/programs/try_sandbox.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -61,7 +62,7 @@ const struct opt sandbox_opts[] = {
     {"--record", OPT_TEXT, &given.record, "FILE", "Write the recording to this file"},
     {"--no-record", OPT_FLAG, &given.no_record, NULL, "Do not record the run"},
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
-     "Store the nodes' disks in this folder and keep them after the run"},
+     "Keep the nodes' disks in this folder, or reopen the cluster that it holds"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
      "End the run after this much wall-clock time, whatever its pace"},
     {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the timeline in this terminal"},
@@ -91,6 +92,7 @@ struct sandbox {
     int code;
     char failure[600];
     struct buf line;
+    struct disk_folder disks;
 };
 
 static void on_entry(void *ctx, const struct entry *e)
@@ -272,6 +274,31 @@ static void ready(void *ctx, bool up, const char *sentence)
     fflush(stdout);
 }
 
+static void fail_run(struct sandbox *b, const char *why)
+{
+    snprintf(b->failure, sizeof b->failure, "%s", why);
+    b->code = b->up ? EXIT_RUN_FAILED : EXIT_BAD_USAGE;
+    session_end(b->session);
+}
+
+static void began(void *ctx, struct session *session)
+{
+    struct sandbox *b = ctx;
+    char why[600];
+    b->session = session;
+    b->began_ns = now_awake();
+    if (given.disk && !disk_folder_restore(&b->disks, session, why, sizeof why))
+        fail_run(b, why);
+}
+
+static void acted(void *ctx, const Orrery__Command *command)
+{
+    struct sandbox *b = ctx;
+    char why[600];
+    if (given.disk && !disk_folder_record(&b->disks, b->session, command, why, sizeof why))
+        fail_run(b, why);
+}
+
 static void ended(void *ctx)
 {
     struct sandbox *b = ctx;
@@ -412,11 +439,14 @@ static int run(struct sandbox *b, struct session_options *options)
         uv_loop_close(&b->loop);
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
     }
-    if (!given.sim && !b->pool && !cluster_fits_machine(options->groups->nodes, why, sizeof why))
+    if (!given.sim && !b->pool && !b->failure[0] &&
+        !cluster_fits_machine(options->groups->nodes, why, sizeof why))
         cli_fail(0, "%s", why);
     uv_run(&b->loop, UV_RUN_DEFAULT);
-    if (!b->up && b->failure[0])
+    if (b->failure[0])
         cli_fail(0, "%s", b->failure);
+    else if (!b->up)
+        cli_fail(0, "the run ended before all of its nodes had started");
     else if (!given.json && session_recording(b->session)[0]) {
         printf("%s ended. ", session_name(b->session));
         cli_say_recorded(session_recording(b->session));
@@ -430,13 +460,6 @@ static int run(struct sandbox *b, struct session_options *options)
         pool_free(b->pool);
     CHECK(uv_loop_close(&b->loop) == 0);
     return b->code;
-}
-
-static void page_began(void *ctx, struct session *session)
-{
-    struct sandbox *b = ctx;
-    b->session = session;
-    b->began_ns = now_awake();
 }
 
 static void page_ticked(void *ctx)
@@ -470,12 +493,30 @@ static int run_with_page(struct sandbox *b, struct session_options *options)
                                    .open = &open,
                                    .own = {.session = options},
                                    .agents = &given.agents};
-    options->began = page_began;
     options->ticked = page_ticked;
     options->closing = page_closing;
     options->ended = page_ended;
     int code = page_serve(&wish);
     return b->failure[0] ? cli_fail(b->code, "%s", b->failure) : code;
+}
+
+static int plan_and_run(struct sandbox *b, struct cluster_instance *instance,
+                        struct session_options *options)
+{
+    char why[600];
+    uint32_t nodes = (uint32_t)given.nodes;
+    if (given.disk && !given.sim &&
+        !disk_folder_open(&b->disks, given.disk, instance, &nodes, why, sizeof why))
+        return cli_fail(EXIT_BAD_USAGE, "%s", why);
+    struct sandbox_plan plan;
+    sandbox_plan(&plan, instance, nodes, options);
+    int code;
+    if (!settings_suit_groups(options->groups, options->n_groups, why, sizeof why))
+        code = cli_fail(EXIT_BAD_USAGE, "%s", why);
+    else
+        code = given.page ? run_with_page(b, options) : run(b, options);
+    sandbox_plan_free(&plan);
+    return code;
 }
 
 /* Runs `orrery sandbox NAME [FLAGS] -- COMMAND`, in which argv[dashes] is the "--". */
@@ -553,18 +594,15 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
     options.recording = given.record;
     options.disks = given.disk;
     options.line = (const char *)b->line.base;
+    options.deadline_ns = given.length_ns > 0 ? now_awake() + (uint64_t)given.length_ns : 0;
+    options.began = began;
+    options.acted = acted;
     options.ready = ready;
     options.ended = ended;
     options.ctx = b;
     options.watchable = given.slow || given.page;
-    struct sandbox_plan plan;
-    sandbox_plan(&plan, &instance, (uint32_t)given.nodes, &options);
-    int code;
-    if (!settings_suit_groups(options.groups, options.n_groups, why, sizeof why))
-        code = cli_fail(EXIT_BAD_USAGE, "%s", why);
-    else
-        code = given.page ? run_with_page(b, &options) : run(b, &options);
-    sandbox_plan_free(&plan);
+    int code = plan_and_run(b, &instance, &options);
+    disk_folder_close(&b->disks);
     buf_free(&b->line);
     return code;
 }

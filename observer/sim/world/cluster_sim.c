@@ -184,6 +184,17 @@ void cluster_sim_run(struct cluster *c, uint64_t until)
     world_run(world_of(c), until);
 }
 
+bool cluster_sim_run_unless(struct cluster *c, uint64_t until, bool (*abandons)(void *ctx),
+                            void *ctx)
+{
+    struct world *w = world_of(c);
+    w->abandons = abandons;
+    w->abandons_ctx = ctx;
+    cluster_sim_run(c, until);
+    w->abandons = NULL;
+    return !w->abandoned;
+}
+
 void cluster_sim_report(struct cluster *c)
 {
     CHECK(c->ops == &ops);

@@ -202,11 +202,17 @@ bool world_still(const struct world *w)
 
 static void run_until(struct world *w, nsec until)
 {
+    enum { HAPPENINGS_PER_POLL = 64 };
+    uint64_t done = 0;
     for (const struct heap_item *top; (top = heap_peek(&w->heap)) && top->key <= until;) {
         struct heap_item item;
         if ((top->key > w->now && world_still(w)) ||
             (w->options.events_max && w->events >= w->options.events_max))
             break;
+        if (++done % HAPPENINGS_PER_POLL == 0 && w->abandons && w->abandons(w->abandons_ctx)) {
+            w->abandoned = true;
+            return;
+        }
         heap_pop(&w->heap, &item);
         w->under_way -= ((struct happening *)item.what)->under_way;
         CHECK(item.key >= w->now);
@@ -237,7 +243,7 @@ void world_run(struct world *w, nsec until)
         until = w->now;
     if (w->options.finish && until >= w->options.finish) {
         run_until(w, w->options.finish);
-        if (w->now < w->options.finish)
+        if (w->now < w->options.finish || w->abandoned)
             return;
         w->options.finish = 0;
         clients_finish(w);

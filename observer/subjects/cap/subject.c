@@ -23,6 +23,8 @@ static const struct setting_risk risks[] = {
     {0},
 };
 
+static const char *const layout[] = {"way=sure", "primary=3", NULL};
+
 const struct subject subject_cap = {
     .name = "cap",
     .title = "CAP Theorem",
@@ -42,4 +44,5 @@ const struct subject subject_cap = {
         "Try 'partition n1,n2 n3,n4,n5' and see which side of the partition still answers.",
     .read_at_start = "way,primary",
     .risks = risks,
+    .layout = layout,
 };

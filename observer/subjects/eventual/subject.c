@@ -25,4 +25,5 @@ const struct subject subject_eventual = {
     .role = "replica",
     .aliases = aliases,
     .first_step = "Try 'ask n1 INCR likes' and watch the write reach the other replicas.",
+    .grows = true,
 };

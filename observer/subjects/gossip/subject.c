@@ -45,4 +45,6 @@ const struct subject subject_gossip = {
     .first_step =
         "Try 'do n1 tell hello' to spread an update, then 'kill n2' to see a failure detected.",
     .read_at_start = "seeds",
+    .grows = true,
+    .pair_bytes = 160,
 };

@@ -49,4 +49,5 @@ const struct subject subject_hashing = {
     .aliases = aliases,
     .first_step =
         "Try 'do n1 fill photo 100' to store keys, then 'do n3 leave' to see which keys move.",
+    .grows = true,
 };

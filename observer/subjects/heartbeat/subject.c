@@ -29,4 +29,6 @@ const struct subject subject_heartbeat = {
     .role = "peer",
     .aliases = aliases,
     .first_step = "Try 'kill n2' and see which nodes notice, and how long they take.",
+    .pair_bytes = 1500,
+    .sparse_if = "watch=ring",
 };

@@ -37,6 +37,8 @@ static const struct setting_alias aliases[] = {
     {0},
 };
 
+static const char *const layout[] = {"raft.founders=0", NULL};
+
 const struct subject subject_kafka = {
     .name = "kafka",
     .title = "Kafka",
@@ -57,4 +59,6 @@ const struct subject subject_kafka = {
     .leader_role = "controller",
     .aliases = aliases,
     .first_step = "Try 'kill controller' and watch the other brokers take over.",
+    .layout = layout,
+    .pair_bytes = 1400,
 };

@@ -22,4 +22,5 @@ const struct subject subject_kv = {
     .first_step = "Try 'power n1' to cut the power, then 'restart n1' to recover from the log.",
     .read_at_start = "sync,segment_bytes",
     .read_at_first_start = "pages",
+    .grows = true,
 };

@@ -37,4 +37,5 @@ const struct subject subject_lamport = {
     .read_at_start = "lock",
     .read_at_first_start = "delivery",
     .risks = risks,
+    .grows = true,
 };

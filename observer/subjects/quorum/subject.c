@@ -29,6 +29,8 @@ static const struct setting_risk risks[] = {
     {0},
 };
 
+static const char *const layout[] = {"n=3", "replicas=", "former=", NULL};
+
 const struct subject subject_quorum = {
     .name = "quorum",
     .title = "Majority Quorum",
@@ -47,4 +49,5 @@ const struct subject subject_quorum = {
     .aliases = aliases,
     .first_step = "Try 'ask n1 SET x 7' to write a value, then 'ask n2 GET x' to read it.",
     .risks = risks,
+    .layout = layout,
 };

@@ -26,6 +26,8 @@ static const struct setting_risk risks[] = {
     {0},
 };
 
+static const char *const layout[] = {"founders=0", NULL};
+
 const struct subject subject_raft = {
     .name = "raft",
     .title = "Raft",
@@ -43,4 +45,6 @@ const struct subject subject_raft = {
     .first_step = "Try 'kill leader' and watch the other nodes elect a new leader.",
     .read_at_start = "segment_bytes,founders,pages",
     .risks = risks,
+    .layout = layout,
+    .pair_bytes = 900,
 };

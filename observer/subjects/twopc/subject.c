@@ -42,6 +42,8 @@ static const struct setting_risk risks[] = {
     {0},
 };
 
+static const char *const layout[] = {"keeper=own-log", "standalone=false", "raft.founders=0", NULL};
+
 const struct subject subject_twopc = {
     .name = "twopc",
     .title = "Two-Phase Commit",
@@ -67,4 +69,5 @@ const struct subject subject_twopc = {
         "Try 'kill coordinator' and watch transactions stop. 'restart coordinator' brings it back.",
     .read_at_first_start = "accounts,keeper",
     .risks = risks,
+    .layout = layout,
 };
