@@ -78,6 +78,8 @@ enum old_bug {
     BUG_DROPS_DELIVERABLE_POST = 10,
     /* workload: The adapter for MIT's Raft lab delayed no goroutine at a channel operation. */
     BUG_OMITS_CHANNEL_DELAYS = 10,
+    /* isolation: A schedule such as "r1(x)w2(x)" or "T1:R(A)" was refused. */
+    BUG_REFUSES_TEXTBOOK_NOTATIONS = 11,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

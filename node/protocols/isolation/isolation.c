@@ -25,6 +25,7 @@ static void node_init(void *core, const struct core_config *config)
     open_database(&node->runner.db, config);
     open_database(&node->server.db, config);
     server_init(&node->server, config);
+    node->runner.edition = config->edition;
     node->runner.next_step = NSEC_NEVER;
 }
 

@@ -1,16 +1,20 @@
-/* Parses a schedule. Spaces, commas or semicolons separate its operations, which may use capital
- * letters and square brackets, as some textbooks do. */
+/* Parses a schedule such as "x=5 r1(x) w1(x+5) c1". Spaces, commas or semicolons separate its
+ * operations. textbook.c translates other notations into this one. */
 #include "protocols/isolation/schedule.h"
 
+#include "base/utf8.h"
 #include "codec/resp.h"
+#include "core/old_bugs.h"
+#include "protocols/isolation/textbook.h"
 
 #include <stdio.h>
 
-enum { NAME_MAX_LENGTH = 8, QUOTED_MAX = 24 };
+enum { NAME_MAX_LENGTH = 8, QUOTED_MAX = 24, QUOTED_INTACT_MAX = 80 };
 
 static const char default_value[] = "100";
 static const char syntax_error[] =
     "expected an operation such as r1(x), w1(x=5), w1(x+5), c1 or a1";
+static const char empty_error[] = "this command takes a schedule, for example: r1(x) w1(x+10) c1";
 static const char too_many_keys[] = "a schedule can use at most 8 keys";
 
 static bool is_digit(uint8_t c)
@@ -186,26 +190,28 @@ static const char *check_last_operation(struct schedule *s)
     return takes_additions ? number_error : NULL;
 }
 
-static bool append_token(struct schedule *s, struct bytes token, char why[SCHEDULE_ERROR_SIZE])
+static bool is_initial_value(struct bytes token)
 {
-    const uint32_t position = s->n_operations + 1;
-    struct bytes rest = token;
-    (void)take_while(&rest, is_name_character);
-    const bool is_initial_value = take_one_of(&rest, "=");
-    const char *error = "a schedule can have at most 32 operations";
-    if (is_initial_value) {
-        error = parse_initial_value(s, token);
-    } else if (s->n_operations < SCHEDULE_OPERATIONS_MAX) {
-        error = parse_operation(token, &s->operations[s->n_operations++]);
-        error = error ? error : check_last_operation(s);
-    }
-    if (!error)
-        return true;
-    char quoted[QUOTED_MAX + 1] = "";
-    for (size_t i = 0; i < token.len && i < QUOTED_MAX; i++)
-        quoted[i] = (char)(token.base[i] > ' ' && token.base[i] <= '~' ? token.base[i] : '?');
-    const char *cut = token.len > QUOTED_MAX ? "..." : "";
-    if (is_initial_value)
+    (void)take_while(&token, is_name_character);
+    return take_one_of(&token, "=");
+}
+
+static const char *append_token(struct schedule *s, struct bytes token)
+{
+    if (is_initial_value(token))
+        return parse_initial_value(s, token);
+    if (s->n_operations == SCHEDULE_OPERATIONS_MAX)
+        return "a schedule can have at most 32 operations";
+    const char *error = parse_operation(token, &s->operations[s->n_operations++]);
+    return error ? error : check_last_operation(s);
+}
+
+/* The position is 0 for an initial value. This always returns false. */
+static bool refuse(uint32_t position, const char *quoted, bool is_cut, const char *error,
+                   char why[SCHEDULE_ERROR_SIZE])
+{
+    const char *cut = is_cut ? "..." : "";
+    if (position == 0)
         (void)snprintf(why, SCHEDULE_ERROR_SIZE, "at '%s%s': %s", quoted, cut, error);
     else
         (void)snprintf(why, SCHEDULE_ERROR_SIZE, "at operation %u, '%s%s': %s", position, quoted,
@@ -213,13 +219,24 @@ static bool append_token(struct schedule *s, struct bytes token, char why[SCHEDU
     return false;
 }
 
+static bool append_plain_token(struct schedule *s, struct bytes token,
+                               char why[SCHEDULE_ERROR_SIZE])
+{
+    const uint32_t position = is_initial_value(token) ? 0 : s->n_operations + 1;
+    const char *error = append_token(s, token);
+    char quoted[QUOTED_MAX + 1] = "";
+    for (size_t i = 0; i < token.len && i < QUOTED_MAX; i++)
+        quoted[i] = (char)(token.base[i] > ' ' && token.base[i] <= '~' ? token.base[i] : '?');
+    return !error || refuse(position, quoted, token.len > QUOTED_MAX, error, why);
+}
+
 static bool is_token_character(uint8_t c)
 {
     return c > ' ' && c != ',' && c != ';';
 }
 
-bool schedule_parse(struct schedule *schedule, const struct bytes *words, uint32_t n_words,
-                    char why[SCHEDULE_ERROR_SIZE])
+static bool parse_plain(struct schedule *schedule, const struct bytes *words, uint32_t n_words,
+                        char why[SCHEDULE_ERROR_SIZE])
 {
     bool is_empty = true;
     for (uint32_t i = 0; i < n_words; i++)
@@ -227,12 +244,77 @@ bool schedule_parse(struct schedule *schedule, const struct bytes *words, uint32
             const struct bytes token = take_while(&rest, is_token_character);
             if (token.len == 0)
                 rest = bytes_of(rest.base + 1, rest.len - 1);
-            else if (!append_token(schedule, token, why))
+            else if (!append_plain_token(schedule, token, why))
                 return false;
             is_empty = is_empty && token.len == 0;
         }
     if (is_empty)
-        (void)snprintf(why, SCHEDULE_ERROR_SIZE,
-                       "this command takes a schedule, for example: r1(x) w1(x+10) c1");
+        (void)snprintf(why, SCHEDULE_ERROR_SIZE, "%s", empty_error);
     return !is_empty;
+}
+
+/* In r1[x=50], the value is what the read returns. That can only be arranged for a new key. */
+static const char *assume_initial_value(struct schedule *s, struct bytes seen)
+{
+    struct text key, value;
+    const uint32_t n_keys = s->n_keys;
+    const char *error = take_name(&seen, false, &key);
+    (void)take_one_of(&seen, "=");
+    error = error ? error : take_name(&seen, true, &value);
+    struct text *initial = error ? NULL : declare_key(s, &key);
+    if (initial && s->n_keys > n_keys)
+        *initial = value;
+    return error;
+}
+
+static bool append_item(struct schedule *s, const struct textbook_item *item,
+                        char why[SCHEDULE_ERROR_SIZE])
+{
+    const struct bytes token = bytes_str(item->token);
+    const uint32_t position = is_initial_value(token) ? 0 : s->n_operations + 1;
+    const char *error = item->error;
+    if (!error && *item->seen)
+        error = assume_initial_value(s, bytes_str(item->seen));
+    error = error ? error : append_token(s, token);
+    if (!error)
+        return true;
+    char quoted[QUOTED_INTACT_MAX + 1];
+    size_t length = item->source.len < QUOTED_INTACT_MAX ? item->source.len : QUOTED_INTACT_MAX;
+    while (length > 0 && length < item->source.len && (item->source.base[length] & 0xc0) == 0x80)
+        length--; /* Do not split a UTF-8 character. */
+    return refuse(position, utf8_printable(bytes_of(item->source.base, length), false, quoted),
+                  length < item->source.len, error, why);
+}
+
+static bool parse_textbook(struct schedule *schedule, const struct bytes *words, uint32_t n_words,
+                           char why[SCHEDULE_ERROR_SIZE])
+{
+    struct textbook_reader reader;
+    struct textbook_item item;
+    bool is_empty = true;
+    if (!textbook_open(&reader, words, n_words)) {
+        (void)snprintf(why, SCHEDULE_ERROR_SIZE, "a schedule must be shorter than %d bytes",
+                       TEXTBOOK_TEXT_MAX);
+        return false;
+    }
+    for (; textbook_next(&reader, &item); is_empty = false)
+        if (!append_item(schedule, &item, why))
+            return false;
+    if (is_empty)
+        (void)snprintf(why, SCHEDULE_ERROR_SIZE, "%s", empty_error);
+    return !is_empty;
+}
+
+/* The plain notation comes first, because a few of its texts mean something else in textbooks. For
+ * example, "S=c1" gives the key S a value. */
+bool schedule_parse(struct schedule *schedule, const struct bytes *words, uint32_t n_words,
+                    uint32_t edition, char why[SCHEDULE_ERROR_SIZE])
+{
+    const struct schedule earlier = *schedule;
+    if (parse_plain(schedule, words, n_words, why))
+        return true;
+    if (replays_bug(edition, BUG_REFUSES_TEXTBOOK_NOTATIONS))
+        return false;
+    *schedule = earlier;
+    return parse_textbook(schedule, words, n_words, why);
 }

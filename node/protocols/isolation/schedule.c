@@ -135,7 +135,7 @@ void runner_handle_command(struct runner *runner, const struct input *in, struct
     const bool continues = resp_word_is(in->order.verb, "continue") && db->schedule > 0;
     struct schedule parsed = continues ? runner->schedule : (struct schedule){0};
     char why[SCHEDULE_ERROR_SIZE];
-    if (!schedule_parse(&parsed, in->order.words, in->order.n, why)) {
+    if (!schedule_parse(&parsed, in->order.words, in->order.n, runner->edition, why)) {
         out_refuse(out, in->order.number, why);
         return;
     }

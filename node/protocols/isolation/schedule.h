@@ -29,13 +29,14 @@ struct runner {
     struct database db;
     struct schedule schedule;
     struct txn txns[SCHEDULE_TXNS_MAX];
+    uint32_t edition;
     nsec next_step; /* NSEC_NEVER unless a schedule is running. */
 };
 
 /* Appends the words to the schedule. On an error, it returns false with a message in `why`, and
  * the caller must discard the schedule. */
 bool schedule_parse(struct schedule *schedule, const struct bytes *words, uint32_t n_words,
-                    char why[SCHEDULE_ERROR_SIZE]);
+                    uint32_t edition, char why[SCHEDULE_ERROR_SIZE]);
 
 /* Handles the commands `run` and `continue`. */
 void runner_handle_command(struct runner *runner, const struct input *in, struct out *out);
