@@ -92,6 +92,12 @@ struct api_wording {
     const char *data_event;
 };
 
+/* A command for `orrery do`, as the protocol's help and its reference page list it. */
+struct command_wording {
+    const char *usage; /* The verb and its arguments, such as "adjust MS [after MS]". */
+    const char *effect;
+};
+
 struct wording {
     const struct event_wording *events;
     const struct message_wording *messages;
@@ -102,6 +108,7 @@ struct wording {
      * It returns false to leave the event to `events`. May be NULL. */
     bool (*describe)(const struct template_input *in, struct buf *into);
     const char *extends; /* A protocol whose tables are searched after these, or NULL. */
+    const struct command_wording *commands;
 };
 
 /* Returns the protocol's wording tables, or NULL if `protocol` is NULL or unknown. */

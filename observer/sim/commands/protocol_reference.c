@@ -7,6 +7,7 @@
 #include "core/fsm.h"
 #include "core/listing.h"
 #include "registry/subject.h"
+#include "registry/wording.h"
 #include "schema_comments.h"
 #include "sim/world/modules.h"
 
@@ -198,11 +199,22 @@ static void put_injected_bugs(const Files *all, const struct core_ops *ops, stru
     put_enum_values(all, flaws->name, 1, "", into);
 }
 
+static const struct command_wording *find_command(const char *protocol, const char *verb)
+{
+    const struct wording *wording = wording_find(protocol);
+    for (const struct command_wording *c = wording ? wording->commands : NULL; c && c->usage; c++)
+        if (bytes_equal(bytes_of(c->usage, strcspn(c->usage, " ")), bytes_str(verb)))
+            return c;
+    return NULL;
+}
+
 static void put_commands(const struct core_ops *ops, struct buf *into)
 {
-    for (uint32_t i = 0; ops->orders && ops->orders[i]; i++)
-        buf_printf(into, "%s- `%s`\n", i ? "" : "\n## Commands for `orrery do`\n\n",
-                   ops->orders[i]);
+    for (uint32_t i = 0; ops->orders && ops->orders[i]; i++) {
+        const struct command_wording *c = find_command(ops->name, ops->orders[i]);
+        buf_printf(into, "%s- `%s`%s%s\n", i ? "" : "\n## Commands for `orrery do`\n\n",
+                   c ? c->usage : ops->orders[i], c ? ": " : "", c ? c->effect : "");
+    }
 }
 
 /* Lists each state machine's states and transitions. Event patterns use these names, as in `move

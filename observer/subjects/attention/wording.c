@@ -27,4 +27,19 @@ static const struct event_wording events[] = {
     {0},
 };
 
-const struct wording attention_wording = {.events = events};
+static const struct command_wording commands[] = {
+    {"read [WORDS]", "steps through the words, or through the configured text"},
+    {"look [WORD [LAYER [HEAD]]]", "shows one attention head at one word; all three are numbers"},
+    {"guess", "predicts the next word"},
+    {"learn [STEPS]", "trains the model; 0 stops the training"},
+    {"write [WORDS]", "generates this many words"},
+    {"test", "measures the accuracy on the test set"},
+    {"predict [WORDS]", "works like `read`, but rejects a text that is too short"},
+    {"explain [WORDS]", "works like `predict`, but reports the whole pass at once"},
+    {"attend WINDOW QUERY [POSITION KEY]...",
+     "computes one head by hand; each vector is two numbers"},
+    {"load", "loads trained weights"},
+    {0},
+};
+
+const struct wording attention_wording = {.events = events, .commands = commands};

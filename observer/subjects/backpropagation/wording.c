@@ -36,4 +36,21 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording backpropagation_wording = {.events = events, .terms = terms};
+static const struct command_wording commands[] = {
+    {"multiply [COUNT]", "advances by this many multiplications"},
+    {"phase [COUNT]", "advances by this many phases"},
+    {"example [COUNT]", "advances by this many training examples"},
+    {"step [COUNT]", "advances by this many training steps"},
+    {"nudge [LAYER UNIT INPUT]", "shows how the loss depends on one weight"},
+    {"forward [LAYER]", "runs the forward pass, at most up to that layer"},
+    {"back [LAYER]", "runs the backward pass, at most down to that layer"},
+    {"update [STEPS]", "runs until the weights have been updated this many times"},
+    {"train [STEPS]", "trains from the initial weights"},
+    {"continue [STEPS]", "trains from the current weights"},
+    {"pick EXAMPLE", "uses only this example, counted from 1"},
+    {"adjust LAYER UNIT INPUT AMOUNT", "adds the amount to one weight"},
+    {0},
+};
+
+const struct wording backpropagation_wording = {
+    .events = events, .terms = terms, .commands = commands};

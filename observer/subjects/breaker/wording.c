@@ -64,5 +64,13 @@ static const struct term terms[] = {
     {0},
 };
 
+static const struct command_wording commands[] = {
+    {"buy [COUNT]", "sends up to 50 purchases"},
+    {"look [COUNT]", "sends up to 50 page views"},
+    {"breaker STATE",
+     "sets the breaker to closed, open, half-open, disabled, metrics-only or forced-open"},
+    {0},
+};
+
 const struct wording breaker_wording = {
-    .events = events, .messages = messages, .states = states, .terms = terms};
+    .events = events, .messages = messages, .states = states, .terms = terms, .commands = commands};

@@ -22,4 +22,10 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording caller_wording = {.events = events, .terms = terms};
+static const struct command_wording commands[] = {
+    {"ask NODES COMMAND [after MS]",
+     "sends a Redis command to these nodes, as in `ask n3,n8 SET x 2`"},
+    {0},
+};
+
+const struct wording caller_wording = {.events = events, .terms = terms, .commands = commands};

@@ -31,4 +31,11 @@ static const struct message_wording messages[] = {
     {0},
 };
 
-const struct wording cap_wording = {.events = events, .messages = messages};
+static const struct command_wording commands[] = {
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"timeout", "rejects the waiting requests"},
+    {"sync", "resends the values that other replicas may lack"},
+    {0},
+};
+
+const struct wording cap_wording = {.events = events, .messages = messages, .commands = commands};

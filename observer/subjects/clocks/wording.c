@@ -70,4 +70,21 @@ static const struct message_wording messages[] = {
     {0},
 };
 
-const struct wording clocks_wording = {.events = events, .messages = messages};
+static const struct command_wording commands[] = {
+    {"sync [NODE] [after MS | align MS]",
+     "measures the offset of that node's clock, or of the server's. Only the clients, n2 and n3, "
+     "take commands. `after 30` delays any of them by 30 ms, and `align 500` until the client's "
+     "wall clock shows a multiple of 500 ms"},
+    {"estimate [after MS | align MS]", "reports the range in which the server's time lies"},
+    {"adjust MS [after MS | align MS]",
+     "sets the total correction of the client's wall clock, as in `adjust -700`"},
+    {"acquire [after MS | align MS]", "acquires or renews the lease"},
+    {"write [after MS | align MS]",
+     "acquires the lease if necessary, and writes to every storage node"},
+    {"commit [wait MS] [after MS | align MS]",
+     "chooses a timestamp and waits until it has passed; `commit wait 50` waits 50 ms instead"},
+    {0},
+};
+
+const struct wording clocks_wording = {
+    .events = events, .messages = messages, .commands = commands};

@@ -24,4 +24,14 @@ static const struct state_wording states[] = {
     {0},
 };
 
-const struct wording consumer_wording = {.events = events, .states = states, .extends = "kafka"};
+static const struct command_wording commands[] = {
+    {"seek OFFSET [PARTITION]", "moves to that offset, which may also be `start` or `end`"},
+    {"join", "joins the consumer group"},
+    {"leave", "leaves the consumer group"},
+    {"poll [PARTITION]", "makes a paused consumer process one record"},
+    {"commit", "commits the consumer's offsets"},
+    {0},
+};
+
+const struct wording consumer_wording = {
+    .events = events, .states = states, .extends = "kafka", .commands = commands};

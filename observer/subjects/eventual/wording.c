@@ -59,4 +59,14 @@ static const struct message_wording messages[] = {
     {0},
 };
 
-const struct wording eventual_wording = {.events = events, .messages = messages};
+static const struct command_wording commands[] = {
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"deal KEY COUNT", "merges the key's updates in this many random orders"},
+    {"series COMMAND KEYS COUNT MS",
+     "repeats a command at this interval, as in `series INCR likes 3 400`"},
+    {"sync [NODE]", "sends the whole state to one replica, or to all"},
+    {0},
+};
+
+const struct wording eventual_wording = {
+    .events = events, .messages = messages, .commands = commands};

@@ -77,5 +77,16 @@ static const struct term terms[] = {
     {0},
 };
 
+static const struct command_wording commands[] = {
+    {"tell TEXT", "starts a rumor"},
+    {"leave", "leaves the cluster"},
+    {"join", "joins the cluster again"},
+    {"name WORD", "gives this member a name of at most 8 bytes"},
+    {"forget NODE [SECONDS]", "forgets a member for that long, as in `forget n6 60s`"},
+    {"round [NODE]", "runs one round of gossip, optionally with that node"},
+    {"exchange", "exchanges the full state with another member"},
+    {0},
+};
+
 const struct wording gossip_wording = {
-    .events = events, .messages = messages, .states = states, .terms = terms};
+    .events = events, .messages = messages, .states = states, .terms = terms, .commands = commands};

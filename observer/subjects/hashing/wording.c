@@ -59,4 +59,15 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording hashing_wording = {.events = events, .messages = messages, .terms = terms};
+static const struct command_wording commands[] = {
+    {"join", "joins the cluster and takes over keys"},
+    {"leave", "hands over this node's keys"},
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"where KEY", "reports the key's owners"},
+    {"fill PREFIX COUNT [BYTES]", "writes the keys PREFIX:1 to PREFIX:COUNT"},
+    {"reads PREFIX KEYS MS COUNT", "reads those keys at this interval, COUNT times in all"},
+    {0},
+};
+
+const struct wording hashing_wording = {
+    .events = events, .messages = messages, .terms = terms, .commands = commands};

@@ -185,5 +185,22 @@ static const struct api_wording apis[] = {
     {0},
 };
 
-const struct wording kafka_wording = {
-    .events = events, .messages = messages, .states = states, .terms = terms, .apis = apis};
+static const struct command_wording commands[] = {
+    {"topic NAME PARTITIONS [REPLICAS] [SETTING=VALUE...]", "creates a topic"},
+    {"partitions NAME COUNT", "raises the number of a topic's partitions"},
+    {"config NAME SETTING=VALUE...", "changes a topic's settings"},
+    {"forget NAME", "deletes a topic"},
+    {"roll TOPIC [PARTITION]", "starts a new log segment"},
+    {"clean TOPIC [PARTITION]", "runs the log cleaner"},
+    {"fetch TOPIC [PARTITION]", "makes this follower fetch once"},
+    {"fence BROKER", "fences the broker with this number"},
+    {"expire GROUP CLIENT", "ends the session of a group's member, as in `expire readers n6`"},
+    {0},
+};
+
+const struct wording kafka_wording = {.events = events,
+                                      .messages = messages,
+                                      .states = states,
+                                      .terms = terms,
+                                      .apis = apis,
+                                      .commands = commands};

@@ -21,4 +21,11 @@ static const struct state_wording states[] = {
     {0},
 };
 
-const struct wording kv_wording = {.events = events, .states = states};
+static const struct command_wording commands[] = {
+    {"checkpoint", "starts a checkpoint"},
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"sync", "syncs the log"},
+    {0},
+};
+
+const struct wording kv_wording = {.events = events, .states = states, .commands = commands};

@@ -50,4 +50,17 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording lamport_wording = {.events = events, .messages = messages, .terms = terms};
+static const struct command_wording commands[] = {
+    {"order [after MS]", "places an order for a book"},
+    {"note [WORD] [after MS]", "records a local event"},
+    {"send NODES [WORD] [after MS]", "sends a message"},
+    {"call NODE [WORD] [after MS]",
+     "records a call from that node, which travels outside the system"},
+    {"request [after MS]", "requests the lock"},
+    {"release [after MS]", "releases the lock"},
+    {"broadcast [TEXT] [after MS]", "broadcasts a post of at most 32 bytes"},
+    {0},
+};
+
+const struct wording lamport_wording = {
+    .events = events, .messages = messages, .terms = terms, .commands = commands};

@@ -40,4 +40,12 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording limiter_wording = {.events = events, .messages = messages, .terms = terms};
+static const struct command_wording commands[] = {
+    {"burst [COUNT [KEY]]", "sends requests all at once; a key is one letter"},
+    {"straddle [COUNT [KEY]]", "sends half of them before a window's boundary, and half after it"},
+    {"behind [COUNT [KEY]]", "sends all of them just after a window's boundary"},
+    {0},
+};
+
+const struct wording limiter_wording = {
+    .events = events, .messages = messages, .terms = terms, .commands = commands};

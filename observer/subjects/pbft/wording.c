@@ -42,4 +42,13 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording pbft_wording = {.events = events, .messages = messages, .terms = terms};
+static const struct command_wording commands[] = {
+    {"request", "starts a new slot, for which two requests compete"},
+    {"split NODES", "shows this faulty node's second twin to these peers, or to `none`"},
+    {"switch NODES", "shows the other twin to these peers"},
+    {"silence on|off", "makes this faulty node ignore everything"},
+    {0},
+};
+
+const struct wording pbft_wording = {
+    .events = events, .messages = messages, .terms = terms, .commands = commands};

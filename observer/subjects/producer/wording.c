@@ -49,5 +49,16 @@ static const struct term terms[] = {
     {0},
 };
 
+static const struct command_wording commands[] = {
+    {"send COUNT | send KEY VALUE...",
+     "sends generated records, or the given ones; `-` means no key"},
+    {"send-to PARTITION KEY VALUE...", "sends records to one partition"},
+    {"delete KEY...", "sends tombstones"},
+    {"begin", "begins a transaction"},
+    {"commit", "commits the transaction"},
+    {"abort", "aborts the transaction"},
+    {0},
+};
+
 const struct wording producer_wording = {
-    .events = events, .states = states, .terms = terms, .extends = "kafka"};
+    .events = events, .states = states, .terms = terms, .extends = "kafka", .commands = commands};

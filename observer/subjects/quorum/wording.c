@@ -70,4 +70,13 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording quorum_wording = {.events = events, .messages = messages, .terms = terms};
+static const struct command_wording commands[] = {
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"race COUNT READER [MS...]", "writes here and reads at READER after each delay, COUNT times"},
+    {"series KEY COUNT READER", "writes the key here and then reads it at READER, COUNT times"},
+    {"timeout", "fails the oldest request that is waiting for a quorum"},
+    {0},
+};
+
+const struct wording quorum_wording = {
+    .events = events, .messages = messages, .terms = terms, .commands = commands};

@@ -100,5 +100,15 @@ static const struct term terms[] = {
     {0},
 };
 
+static const struct command_wording commands[] = {
+    {"members NODE... [learners NODE...]", "chooses the voters and the learners"},
+    {"transfer NODE", "makes that node the leader"},
+    {"snapshot", "compacts this node's log"},
+    {"campaign", "starts an election"},
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"heartbeat", "makes the leader send heartbeats now"},
+    {0},
+};
+
 const struct wording raft_wording = {
-    .events = events, .messages = messages, .states = states, .terms = terms};
+    .events = events, .messages = messages, .states = states, .terms = terms, .commands = commands};

@@ -32,4 +32,12 @@ static const struct message_wording messages[] = {
     {0},
 };
 
-const struct wording snapshots_wording = {.events = events, .messages = messages};
+static const struct command_wording commands[] = {
+    {"pay NODE AMOUNT [after MS]", "transfers money to another bank"},
+    {"poll [after MS]", "asks every bank for its balance"},
+    {"snapshot [after MS]", "starts a consistent snapshot"},
+    {0},
+};
+
+const struct wording snapshots_wording = {
+    .events = events, .messages = messages, .commands = commands};

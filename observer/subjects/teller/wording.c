@@ -16,4 +16,10 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording teller_wording = {.events = events, .terms = terms};
+static const struct command_wording commands[] = {
+    {"pay PAYER PAYEE=AMOUNT...", "transfers money in one transaction, as in `pay a b=20 c=10`"},
+    {"ask NODE COMMAND", "sends a Redis command to that node"},
+    {0},
+};
+
+const struct wording teller_wording = {.events = events, .terms = terms, .commands = commands};

@@ -42,4 +42,20 @@ static const struct term terms[] = {
     {0},
 };
 
-const struct wording tokenization_wording = {.events = events, .terms = terms};
+static const struct command_wording commands[] = {
+    {"learn [MERGES]", "learns merges for the vocabulary"},
+    {"encode [TEXT]", "splits the text into tokens"},
+    {"languages", "compares the number of tokens across languages"},
+    {"pull [WORD WORD CONTEXT...]", "shows how shared context words move two embeddings"},
+    {"near", "lists the nearest neighbors of the word in the setting `watch`"},
+    {"like WORD WORD WORD", "solves an analogy, as in `like father man woman`"},
+    {"company", "lists the context words of the word in `watch`"},
+    {"embed [TOKENS]", "embeds the encoded text, after training on this many tokens"},
+    {"explain", "shows how the encoded text was split"},
+    {"tokenize TEXT", "combines `encode` and `explain`"},
+    {"vectors WORDS", "looks up pretrained word vectors"},
+    {0},
+};
+
+const struct wording tokenization_wording = {
+    .events = events, .terms = terms, .commands = commands};

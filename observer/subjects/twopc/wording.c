@@ -137,5 +137,14 @@ static const struct term terms[] = {
     {0},
 };
 
+static const struct command_wording commands[] = {
+    {"ask COMMAND", "sends this node a Redis command, as in `ask SET x 7`"},
+    {"veto", "makes this participant's next vote a no"},
+    {"decide TRANSACTION commit|abort", "decides a transaction by hand"},
+    {"timeout", "makes the coordinator abort a transaction that lacks a vote, or resend its "
+                "decision; a participant asks for the decision instead"},
+    {0},
+};
+
 const struct wording twopc_wording = {
-    .events = events, .messages = messages, .states = states, .terms = terms};
+    .events = events, .messages = messages, .states = states, .terms = terms, .commands = commands};

@@ -20,4 +20,11 @@ static const struct event_wording events[] = {
     {0},
 };
 
-const struct wording worker_wording = {.events = events, .extends = "producer"};
+static const struct command_wording commands[] = {
+    {"work COUNT", "processes this many more records"},
+    {"step", "runs the worker's next step"},
+    {0},
+};
+
+const struct wording worker_wording = {
+    .events = events, .extends = "producer", .commands = commands};

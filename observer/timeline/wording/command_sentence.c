@@ -194,6 +194,16 @@ void command_put_line(struct timeline *t, const Orrery__Operator *o, bool displa
         buf_printf(into, "partition");
         line = bytes_of(line.base + strlen("cut"), line.len - strlen("cut"));
     }
+    const bool repairs =
+        display && o->command && o->command->verb_case == ORRERY__COMMAND__VERB_DISK;
+    const uint8_t *well =
+        repairs ? memmem(line.base, line.len, " --well", strlen(" --well")) : NULL;
+    if (well) {
+        text_put(bytes_of(line.base, (size_t)(well - line.base)), into);
+        buf_printf(into, " --repair");
+        well += strlen(" --well");
+        line = bytes_of(well, line.len - (size_t)(well - line.base));
+    }
     text_put(line, into);
     buf_free(&renamed);
 }

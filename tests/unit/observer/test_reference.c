@@ -13,8 +13,8 @@
 #include "ml/modules.h"
 #include "sim/commands/protocol_reference.h"
 
-/* Prints and counts the list items that have no description. Commands and state machines are
- * listed by name only, because they do not come from a .proto file. */
+/* Prints and counts the list items that have no description. State machines are listed by name
+ * only. */
 static int count_undescribed(const char *name, struct bytes page)
 {
     char *text = strndup((const char *)page.base, page.len);
@@ -24,7 +24,7 @@ static int count_undescribed(const char *name, struct bytes page)
     assert_non_null(text);
     for (char *line = strtok_r(text, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
         if (*line == '#')
-            names_only = strstr(line, "## Commands") || strstr(line, "## State machines");
+            names_only = strstr(line, "## State machines");
         if (names_only || line[strspn(line, " ")] != '-')
             continue;
         if (!strstr(line, "`: ") && !strstr(line, "`): ") && !strstr(line, "`**: ")) {
@@ -54,7 +54,9 @@ static void expect_page_is_current(const char *name, const struct buf *page)
     free(text);
     assert_int_equal(fclose(file), 0);
     if (count_undescribed(name, buf_bytes(page)) > 0)
-        fail_msg("%s lists items without a description; add comments in the .proto file", path);
+        fail_msg("%s lists items without a description; add comments in the .proto file, or "
+                 "commands in wording.c",
+                 path);
 }
 
 static void check_protocol_page(const char *name)
@@ -85,7 +87,7 @@ static void a_missing_description_is_found(void **state)
                        "## Commands\n- `ask`\n"
                        "## Events\n- **`Event`**\n  - `field`\n  - `other`: text\n";
     (void)state;
-    assert_int_equal(count_undescribed("example", bytes_str(page)), 5);
+    assert_int_equal(count_undescribed("example", bytes_str(page)), 6);
 }
 
 int main(void)
