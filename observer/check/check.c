@@ -70,6 +70,7 @@ void check_free(struct check *c)
     free(c->witnesses);
     buf_free(&c->request.frame);
     buf_free(&c->losses);
+    buf_free(&c->harms);
     buf_free(&c->staged);
     arena_free(&c->decoded.arena);
     faults_free(&c->faults);
@@ -503,6 +504,12 @@ struct history *check_history(struct check *c, char *why, size_t why_size)
     CHECK(c->ended);
     if (commits_check_has_transactions(c->commits))
         return commits_check_get_history(c->commits, why, why_size);
+    if (c->protocol_history)
+        return c->protocol_history;
+    if (c->no_history_reason) {
+        (void)snprintf(why, why_size, "%s", c->no_history_reason);
+        return NULL;
+    }
     return clients_check_history(c->clients, why, why_size);
 }
 

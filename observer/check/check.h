@@ -44,6 +44,13 @@ struct excused_loss {
     uint32_t node; /* The data was lost when this node crashed or was removed. */
 };
 
+/* An excused case in which a client or a node saw a guarantee broken. */
+struct excused_harm {
+    const struct finding *finding;
+    const struct excuse *excuse;
+    uint64_t earlier, later; /* The two events that show it. `earlier` may be 0. */
+};
+
 struct finding {
     const char *checker;   /* "heartbeat" */
     const char *invariant; /* "completeness" */
@@ -110,6 +117,8 @@ uint32_t check_findings(const struct check *c, const struct finding **findings);
 uint32_t check_peek(const struct check *c, const struct finding **findings);
 /* Returns each excused loss once, as soon as it is known. Returns false if there is no new one. */
 bool check_take_loss(struct check *c, struct excused_loss *lost);
+/* Likewise for the harms that the latest event has revealed. */
+bool check_take_harm(struct check *c, struct excused_harm *harm);
 /* Refuted if one is, else unknown if one is, else proven if one is; else nothing. */
 enum verdict check_verdict(const struct check *c);
 

@@ -136,6 +136,12 @@ struct check {
     uint32_t n_findings;
     uint32_t findings_max;
     struct buf losses; /* Each struct excused_loss that check_take_loss() has not returned yet. */
+    struct buf harms;  /* Likewise for check_take_harm(), but only for the event `harms_ordinal`. */
+    uint64_t harms_ordinal;
+    /* If `history_only` is set, a protocol's checker may collect a history of its own, which it
+     * keeps owning. It sets the second field instead if there is nothing to check. */
+    struct history *protocol_history;
+    const char *no_history_reason;
     struct buf staged; /* Each struct staged_violation that check_excuse_staged() has received. */
     /* Receives the text of history.edn. It is set by check_stream_history(). */
     void (*write_history)(void *ctx, struct bytes text);
@@ -176,6 +182,9 @@ void finding_excuse_case(struct finding *f, const struct excuse *excuse, uint64_
                          uint64_t harm);
 /* Like finding_excuse(), for lost data, which also becomes an incident. */
 void check_excuse_loss(struct check *c, struct finding *f, struct excused_loss lost);
+/* Like finding_excuse_case(), for a harm, which also becomes part of an incident. */
+void check_excuse_harm(struct check *c, struct finding *f, const struct excuse *excuse,
+                       uint64_t earlier, uint64_t later);
 void excuses_withdraw_staged(struct check *c);
 void excuses_replace_sentences(struct check *c); /* Call this once all verdicts are final. */
 void seconds_print(char *into, size_t size, uint64_t ns); /* Formats a duration, as in "1.204 s". */

@@ -38,6 +38,17 @@ void check_excuse_loss(struct check *c, struct finding *f, struct excused_loss l
         buf_append(&c->losses, bytes_of(&lost, sizeof lost));
 }
 
+void check_excuse_harm(struct check *c, struct finding *f, const struct excuse *excuse,
+                       uint64_t earlier, uint64_t later)
+{
+    const struct excused_harm harm = {f, excuse, earlier, later};
+    finding_excuse_case(f, excuse, earlier, later);
+    if (c->harms_ordinal != c->ordinal) /* Only a narrated run takes them. */
+        buf_clear(&c->harms);
+    c->harms_ordinal = c->ordinal;
+    buf_append(&c->harms, bytes_of(&harm, sizeof harm));
+}
+
 void check_excuse_staged(struct check *c, struct staged_violation staged)
 {
     buf_append(&c->staged, bytes_of(&staged, sizeof staged));
@@ -66,6 +77,15 @@ bool check_take_loss(struct check *c, struct excused_loss *lost)
         return false;
     c->losses.len -= sizeof *lost;
     memcpy(lost, c->losses.base + c->losses.len, sizeof *lost);
+    return true;
+}
+
+bool check_take_harm(struct check *c, struct excused_harm *harm)
+{
+    if (c->harms.len == 0)
+        return false;
+    c->harms.len -= sizeof *harm;
+    memcpy(harm, c->harms.base + c->harms.len, sizeof *harm);
     return true;
 }
 

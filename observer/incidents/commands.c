@@ -75,9 +75,17 @@ static void handle_disk_command(struct tracker *t, const Orrery__DiskFault *disk
                          : disk->full ? "filled"
                          : fails      ? "damaged"
                                       : "slowed down");
+    const node_set idle = nodes & ~nodes_using_disks(t, nodes);
+    if (idle)
+        step_append(x->steps, "%s never %s, so this has no effect there.", NAMES(t, idle),
+                    agree(idle, "uses its disk", "use their disks"));
+    if (idle == nodes) {
+        incident_result(x, STATE(DONE), "Nothing changed");
+        return;
+    }
     /* A sandbox reapplies its usual delay whenever a dial moves, which is not a change. */
     bool changes = !repairs, repeats = x->hidden && t->latest && !repairs && !fails;
-    FOR_NODES (node, nodes) {
+    FOR_NODES (node, nodes & ~idle) {
         changes |= t->nodes[node].disk.active;
         repeats &= t->faults.disks[node - 1].slow_ns == disk->slow_ns;
         faults_disk(&t->faults, node, disk);
@@ -123,6 +131,10 @@ static void handle_clock_command(struct tracker *t, const Orrery__ClockFault *cl
     else
         step_say(x->steps, "%s made the %s run %s by %g parts per million.", actor, clocks.text,
                  clock->drift_ppm < 0 ? "slow" : "fast", fabs(clock->drift_ppm));
+    if (!repairs && timers_ignore_clock_faults(t, nodes))
+        step_append(
+            x->steps,
+            "Timers use the monotonic clock, so this does not affect any timeout or lease.");
     outlook_set_headline(&x->outlook, "The %s %s", clocks.text,
                          repairs ? agree(nodes, "was corrected", "were corrected")
                          : skew  ? "jumped"

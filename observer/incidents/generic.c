@@ -113,8 +113,14 @@ static void on_drop(struct tracker *t, const struct entry *e)
     const struct tracked_link *link = &t->links[e->head.peer][to];
     struct incident *x = incident_get(t, link->degraded.fault);
     if (x && x->verb == VERB(HOLD) && link->holds && !link->loses) {
-        step_say(step_replace(x, "discarded held", t->now),
-                 "A held message from %s to %s was discarded.", NAME(t, e->head.peer), NAME(t, to));
+        struct incident_step *held = step_add_event(x, "discarded held", t->now);
+        held->subjects |= node_bit(e->head.peer);
+        held->about |= node_bit(to);
+        step_say(
+            held, "%s from %s to %s %s discarded.",
+            held->count == 1 ? "A held message"
+                             : clause_capitalized(COUNT(held->count, "", "held messages")).text,
+            NAMES(t, held->subjects), NAMES(t, held->about), held->count == 1 ? "was" : "were");
         ARROW(t, x, t->now.ordinal, .step = "discarded held");
     }
     struct incident_step *s = x && x->loses_packets && link->loses

@@ -112,6 +112,8 @@ struct outlook {
 
 struct request_counts {
     uint64_t succeeded, failed;
+    /* The failures that no fault explains, such as an increment of a key that holds text. */
+    uint64_t declined;
 };
 
 struct incident {
@@ -133,8 +135,9 @@ struct incident {
     bool blocked_before; /* Some work was already blocked when this incident began. */
     bool delays;         /* The fault makes links slow or lossy. */
     bool loses_packets;
-    bool caused_failure;        /* It has been a cause of failed or blocked work. */
-    bool caused_loss;           /* It has been a cause of a loss that any incident describes. */
+    bool caused_failure; /* It has been a cause of failed or blocked work. */
+    bool caused_loss;    /* It has been a cause of a loss that any incident describes. */
+    bool saw_harm;       /* A guarantee was broken meanwhile, although this may not be the cause. */
     struct causes *loss_causes; /* The causes of the loss that this incident describes, or NULL. */
     /* True once the headline describes the incident's outcome instead of its cause. */
     bool has_result;

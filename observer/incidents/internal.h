@@ -134,6 +134,8 @@ struct phrase request_format(struct tracker *t, const struct tracked_request *r,
                              const History__Invoke *m);
 bool request_is_conditional(struct tracker *t, const struct tracked_request *r);
 bool reply_is_nil(struct bytes reply);
+/* Returns whether an error is about the request or its data, so a healthy cluster gives it too. */
+bool reply_is_data_error(struct bytes reply);
 
 /* The functions below are defined in requests.c. */
 void requests_on_invoke(struct tracker *t, const struct entry *e);
@@ -151,6 +153,15 @@ void losses_report(struct tracker *t, struct check *check);
 const struct incident *losses_find_newest(const struct tracker *t);
 /* Appends a sentence that names the causes of the loss in `x`, if any are known. */
 void losses_describe_causes(const struct tracker *t, const struct incident *x, struct buf *into);
+
+/* The function below is defined in excused_harms.c. */
+void excused_harms_report(struct tracker *t, struct check *check);
+
+/* The functions below are defined in fault_reach.c. */
+/* Returns those of `nodes` whose protocols write to a disk. */
+node_set nodes_using_disks(const struct tracker *t, node_set nodes);
+/* Returns whether no timer of these nodes depends on their wall clocks or on drift. */
+bool timers_ignore_clock_faults(const struct tracker *t, node_set nodes);
 
 /* The function below is defined in minimal_run.c. */
 struct finding;

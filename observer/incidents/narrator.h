@@ -36,6 +36,8 @@ enum {
     AWAITED_SLOTS = 4096,
 };
 
+struct excused_harm; /* Defined in check/check.h. */
+
 struct trace_handler {
     const ProtobufCMessageDescriptor *type;
     void (*handle)(struct tracker *t, const void *trace);
@@ -111,6 +113,11 @@ struct narrator {
     /* Lists the problems that no single event reports, such as a message that can never be
      * delivered. Like `outlook`, it is called at arbitrary times and must change nothing. */
     void (*problems)(const struct tracker *t, struct derived_problems *into);
+    /* Returns the faults behind a harm that the checker has just excused. The tracker describes the
+     * harm in their incidents, unless the narrator has described the current event as a harm. */
+    struct causes (*causes_of_harm)(const struct tracker *t, const struct excused_harm *harm);
+    /* An error reply always follows from what the clients did, and never from a fault. */
+    bool errors_are_routine;
 };
 
 /* The latest period during which one kind of fault affected a node, link, disk or clock. */
@@ -170,7 +177,8 @@ struct tracked_request {
     uint64_t client, number, started_ns;
     uint64_t input; /* The event in which the request arrived. */
     bool pending, reads;
-    bool ends_with_reply; /* No Complete event will follow the reply. */
+    bool failed, declined; /* How it is counted in request_counts once it has ended. */
+    bool ends_with_reply;  /* No Complete event will follow the reply. */
     bool
         infallible; /* The data cannot make this request fail, so a failure means unavailability. */
 };
@@ -409,6 +417,12 @@ struct incident *latest_action_if_before(const struct tracker *t, uint64_t ns);
 /* Returns the request or command that caused the current event, or NULL. */
 struct incident *current_request_incident(const struct tracker *t);
 
+/* Returns whether a request has failed since `x` began, other than on its own merits. */
+static inline bool requests_failed_since(const struct tracker *t, const struct incident *x)
+{
+    return t->requests.failed - t->requests.declined >
+           x->requests_before.failed - x->requests_before.declined;
+}
 /* Appends how many client requests have succeeded and failed since the incident began, if any. */
 void outlook_append_requests(const struct tracker *t, const struct incident *x, struct outlook *o);
 /* Says why no node has reacted to `x`, if it is the latest action and none of its steps is a

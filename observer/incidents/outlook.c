@@ -71,7 +71,7 @@ static void compute_generic_outlook(const struct tracker *t, const struct incide
 {
     node_set running = tracker_running(t), stopped = t->all & ~running;
     bool served = t->requests.succeeded > x->requests_before.succeeded;
-    bool failed = t->requests.failed > x->requests_before.failed;
+    bool failed = requests_failed_since(t, x);
     if (o->state == STATE(UNFOLDING) && served && !failed)
         o->state = state_when_working(x);
     else if (o->state == STATE(UNFOLDING) && !x->outages)
@@ -129,7 +129,7 @@ static void suggest_repair(const struct tracker *t, const struct incident *x, st
                 disks |= node_bit(node);
         clocks |= node_if_affected(&t->nodes[node].clock, x, node);
     }
-    suggest_node_command(t, o, disks, "Repair the disk of", "disk", " --well");
+    suggest_node_command(t, o, disks, "Repair the disk of", "disk", " --repair");
     suggest_node_command(t, o, down, "Restart", "restart", "");
     suggest_node_command(t, o, paused, "Resume", "resume", "");
     suggest_node_command(t, o, clocks, "Correct the clock of", "clock", " --skew 0s --drift 0");
@@ -177,7 +177,7 @@ static void compute_outlook(const struct tracker *t, const struct incident *x, s
         t->narrator->outlook(t, x, o);
     else
         compute_generic_outlook(t, x, o);
-    if (o->state == STATE(TOLERATED) && t->requests.failed > x->requests_before.failed)
+    if (o->state == STATE(TOLERATED) && (x->caused_failure || requests_failed_since(t, x)))
         o->state = STATE(DEGRADED);
 }
 

@@ -55,13 +55,18 @@ static bool is_unfinished_command(const struct incident *x)
 /* A command that its node has rejected says nothing about the cluster. */
 static bool is_failed_command(const struct incident *x)
 {
-    return x && x->verb == VERB(DO) && x->outlook.state == STATE(FAILED) &&
+    return x && x->verb == VERB(DO) && (x->outlook.state == STATE(FAILED) || x->harm) &&
            !step_find(x, "refused");
 }
 
 static bool has_lost_data(const struct incident *x)
 {
-    return x->harm >= FACT(LOST);
+    return x->harm == FACT(LOST);
+}
+
+static bool is_inconsistent(const struct incident *x)
+{
+    return x->harm == FACT(DIVERGED);
 }
 
 static bool is_failure(const struct incident *x)
@@ -195,8 +200,10 @@ static void select_action(struct selection *s, const struct incident *latest)
 
 static bool has_turn(const Orrery__Why *why, const Orrery__IncidentStep *step)
 {
+    /* The event's own sentence does not say that it conflicts with another one. */
+    const bool adds_to_event = step->fact == FACT(DIVERGED);
     for (size_t i = 0; i < why->n_turns; i++)
-        if (why->turns[i]->event == (uint64_t)step->event ||
+        if ((why->turns[i]->event == (uint64_t)step->event && !adds_to_event) ||
             strcmp(why->turns[i]->head, step->sentence) == 0)
             return true;
     return false;
@@ -400,11 +407,14 @@ static void note_failed_checks(struct selection *s)
 static void note_earlier_incidents(struct selection *s, const struct incident *latest)
 {
     const struct incident *loss = find_newest(s, has_lost_data);
+    const struct incident *inconsistent = find_newest(s, is_inconsistent);
     const struct incident *unfinished = find_newest(s, is_unfinished_command);
     const struct incident *undone = latest ? find_undone(s->t, latest) : NULL;
     if (loss != latest)
         note_incident(s, "Data loss", loss);
     note_causes_of_loss(s, loss);
+    if (inconsistent != latest)
+        note_incident(s, "Inconsistency", inconsistent);
     if (unfinished != latest)
         note_incident(s, "Unfinished command", unfinished);
     if (undone && undone->caused_failure && !causes_contain(&s->named, undone->id))
@@ -472,8 +482,8 @@ static bool is_healthy(const struct selection *s, const struct condition *c)
         return false;
     for (size_t i = 0; i < t->n_incidents; i++) {
         const struct incident *x = t->incidents[i];
-        if (x->kind == KIND(VIOLATION) || has_lost_data(x) || is_unfinished_command(x) ||
-            (!x->hidden && causes_remaining_of(t, x).n))
+        if (x->kind == KIND(VIOLATION) || has_lost_data(x) || is_inconsistent(x) ||
+            is_unfinished_command(x) || (!x->hidden && causes_remaining_of(t, x).n))
             return false;
     }
     return true;

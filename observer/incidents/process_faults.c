@@ -45,11 +45,11 @@ struct phrase format_names_with_role(const struct tracker *t, node_set nodes)
      * not count, because it may already have been replaced. */
     node_set rivals = alike & ~nodes & ~(roles->leads ? t->paused : 0);
     bool unique = !rivals && (roles->leads || !*roles->elected);
-    return phrase_of("%s, %s %s", NAMES(t, nodes),
+    return phrase_of("%s, %s %s%s", NAMES(t, nodes),
                      unique                   ? "the"
                      : strchr("aeiou", *role) ? "an"
                                               : "a",
-                     role);
+                     role, strcmp(role, "storage") == 0 ? " node" : "");
 }
 
 static void mark_node_down(struct tracker *t, struct incident *x, uint32_t node)

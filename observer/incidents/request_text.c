@@ -81,6 +81,18 @@ bool reply_is_nil(struct bytes reply)
                              memcmp(reply.base, "*-", 2) == 0);
 }
 
+bool reply_is_data_error(struct bytes reply)
+{
+    static const char *const prefixes[] = {"-WRONGTYPE",     "-EXECABORT",        "-ERR value is",
+                                           "-ERR increment", "-ERR decrement",    "-ERR syntax",
+                                           "-ERR invalid",   "-ERR wrong number", "-ERR a key",
+                                           "-ERR a value",   "-ERR too large",    NULL};
+    for (const char *const *prefix = prefixes; *prefix; prefix++)
+        if (reply.len >= strlen(*prefix) && memcmp(reply.base, *prefix, strlen(*prefix)) == 0)
+            return true;
+    return false;
+}
+
 struct phrase request_format_reply(const struct entry *e)
 {
     struct bytes b = wire_bytes(e->head.payload, REPLY_BODY), parts[ELEMENTS_SHOWN];

@@ -276,6 +276,13 @@ static struct tracked_request *find_request(struct tracker *t, struct bytes body
                      false);
 }
 
+static void count_as_declined(struct tracker *t, struct tracked_request *r, bool declined)
+{
+    t->requests.declined += declined;
+    t->requests.declined -= r->declined;
+    r->declined = declined;
+}
+
 /* Counts a request once, although both its reply and its Complete event end it. */
 static struct incident *close_request(struct tracker *t, struct tracked_request *r,
                                       Orrery__IncidentRequest__Outcome outcome)
@@ -284,6 +291,7 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
     if (!r->pending)
         return x;
     r->pending = false;
+    r->failed = outcome != OUTCOME(SUCCEEDED);
     if (t->nodes[r->node].pending) {
         t->nodes[r->node].pending--;
         t->pending_requests--;
@@ -300,6 +308,8 @@ static struct incident *close_request(struct tracker *t, struct tracked_request 
                    : r->reads   ? OP(READ)
                                 : OP(WRITE),
                    r->node, r->started_ns, outcome);
+    /* An error reply, if one is recorded, has the last word. */
+    count_as_declined(t, r, outcome == OUTCOME(FAILED) && r->started_ns && !is_evidence);
     if (x && outcome != OUTCOME(SUCCEEDED) && t->now.node && t->narrator->request_failed)
         t->narrator->request_failed(t, x);
     return x;
@@ -318,6 +328,7 @@ static struct tracked_request *open_request(struct tracker *t, uint64_t client, 
     r->input = ask ? ask->received.ordinal : n->input;
     r->started_ns = t->now.ns;
     r->pending = true;
+    r->declined = false;
     return r;
 }
 
@@ -514,6 +525,8 @@ void requests_on_reply(struct tracker *t, const struct entry *e)
         describe_untracked_request(t, e, error.text);
     struct incident *x =
         r ? close_request(t, r, r->ends_with_reply ? OUTCOME(FAILED) : OUTCOME(UNKNOWN)) : NULL;
+    if (r && r->failed)
+        count_as_declined(t, r, t->narrator->errors_are_routine || reply_is_data_error(text));
     if (!x || x->outcome == OUTCOME(SUCCEEDED))
         return;
     if (to_node)

@@ -300,6 +300,8 @@ static void put_outlook(struct builder *b)
         o.state = STATE(HARMED);
     if (b->x->caused_loss && o.state == STATE(TOLERATED))
         o.state = STATE(HARMED);
+    if (b->x->saw_harm && o.state == STATE(TOLERATED))
+        o.state = STATE(ENDED);
     b->message.claims = allocate(b, o.n_claims * OPERATION_COUNT * sizeof(void *));
     for (size_t i = 0; i < o.n_claims && b->x->id == b->t->latest; i++)
         for (unsigned op = 0; op < OPERATION_COUNT; op++)

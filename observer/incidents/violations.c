@@ -23,6 +23,7 @@ struct violations {
     uint64_t second, events_in_second;
     /* For each checked invariant, the ID of the incident that reports its violation, or 0. */
     uint32_t incidents[FINDINGS_MAX];
+    uint64_t failures[FINDINGS_MAX]; /* How many of its cases had failed at the latest report. */
     /* The incidents that check_sandbox() has opened before `check` could report the violation. */
     struct {
         const char *invariant;
@@ -238,6 +239,14 @@ static void check_sandbox(struct tracker *t)
     check_free(c);
 }
 
+/* Any earlier fault may have prepared a violation, even one that has been repaired. */
+static void withdraw_tolerance(struct tracker *t)
+{
+    for (size_t i = 0; i < t->n_incidents; i++)
+        if (t->incidents[i]->kind == KIND(FAULT))
+            t->incidents[i]->saw_harm = t->incidents[i]->changed = true;
+}
+
 void violations_report(struct tracker *t)
 {
     struct violations *v = t->violations;
@@ -246,6 +255,7 @@ void violations_report(struct tracker *t)
         t->now.ordinal == timeline_newest(t->timeline))
         check_sandbox(t);
     losses_report(t, v->check);
+    excused_harms_report(t, v->check);
     uint32_t n = check_peek(v->check, &findings), first = 0;
     /* This runs after every event, and usually no check has ever failed. */
     while (!v->has_failed && !t->finished && first < n &&
@@ -255,6 +265,9 @@ void violations_report(struct tracker *t)
         const struct finding *f = &findings[i];
         v->has_failed |= f->verdict == VERDICT_REFUTED;
         bool failed = f->verdict == VERDICT_REFUTED && !is_program_crash(t, f);
+        if (failed && f->failed > v->failures[i])
+            withdraw_tolerance(t);
+        v->failures[i] = f->failed;
         if (failed == (v->incidents[i] != 0) && !t->finished)
             continue;
         struct incident *x =

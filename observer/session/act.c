@@ -457,21 +457,26 @@ static bool has_message_types(const Orrery__Command *c)
            (c->verb_case == ORRERY__COMMAND__VERB_LINK && c->link->only);
 }
 
-/* Repeats the command as it was carried out. A partition is recorded as `cut`, but only a user who
- * typed that name is answered with it. */
+/* Repeats the command as it was carried out, under the documented names. A partition is recorded as
+ * `cut` and a disk's repair as `--well`, but only a user who typed those is answered with them. */
 static void confirm(const char *typed, const char *recorded, uint64_t duration_ns,
                     const char *remark, const struct why *why)
 {
-    struct buf duration = {0};
-    bool renamed = strncmp(recorded, "cut ", 4) == 0 && !(typed && strncmp(typed, "cut ", 4) == 0);
+    struct buf line = {0};
+    const char *well = strncmp(recorded, "disk ", 5) == 0 ? strstr(recorded, " --well") : NULL;
+    if (strncmp(recorded, "cut ", 4) == 0 && !(typed && strncmp(typed, "cut ", 4) == 0))
+        buf_printf(&line, "partition%s", recorded + strlen("cut"));
+    else if (well && !(typed && strstr(typed, " --well")))
+        buf_printf(&line, "%.*s --repair%s", (int)(well - recorded), recorded,
+                   well + strlen(" --well"));
+    else
+        buf_printf(&line, "%s", recorded);
     if (duration_ns) {
-        buf_printf(&duration, " --for ");
-        duration_line((int64_t)duration_ns, &duration);
+        buf_printf(&line, " --for ");
+        duration_line((int64_t)duration_ns, &line);
     }
-    buf_append(&duration, bytes_of("", 1));
-    snprintf(why->text, why->size, "%s%s%s%s", renamed ? "partition" : "",
-             renamed ? recorded + strlen("cut") : recorded, (const char *)duration.base, remark);
-    buf_free(&duration);
+    snprintf(why->text, why->size, "%.*s%s", (int)line.len, (const char *)line.base, remark);
+    buf_free(&line);
 }
 
 /* `note` is appended to the line of an automatic command. It is NULL for a user's command. */

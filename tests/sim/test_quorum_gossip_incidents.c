@@ -71,7 +71,7 @@ static const struct {
     {"gossip", "n2 is not running", {{"pause n2", 500}, {"isolate n2", 500}, {"heal", 500}}},
     {"gossip", "learned that it had restarted", {{"restart n3", 4000}}},
     {"gossip", "n3 is partitioned", {{"isolate n3", 500}, {"do n1 tell news", 3000}}},
-    {"gossip", "Between them, n1, n2 and n3 wrongly declared n4", {{"cut n1-n3/n4-n8", 20000}}},
+    {"gossip", "n1, n2 and n3 wrongly declared some of n4", {{"cut n1-n3/n4-n8", 20000}}},
     {"gossip", "The update (empty) reached", {{"do n2 tell", 3000}}},
     {"gossip",
      "n4, n5, n6, n7 and n8 caught up on the update",

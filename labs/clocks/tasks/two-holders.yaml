@@ -27,7 +27,7 @@ task:
   conditions:
     - text: Two clients hold the lease at the same time
       violated: clocks/one-holder
-      missing: No lease that has ended so far overlapped another. Let $n3 ask for the lease while $n2 holds it, and add a fault.
+      missing: No lease has overlapped another so far. Let $n3 ask for the lease while $n2 holds it, and add a fault.
       found: Both clients considered themselves the holder.
   answer: $bug
   causes:

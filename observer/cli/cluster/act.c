@@ -76,7 +76,7 @@ static void print_lines(char *text, bool is_answer)
     }
 }
 
-static int tell_outcome(const Orrery__Tell *tell, const struct act_line *line)
+static int tell_outcome(const Orrery__Tell *tell, const struct act_line *line, char *result)
 {
     if (tell->kind_case == ORRERY__TELL__KIND_REFUSED)
         return cli_fail(EXIT_RUN_FAILED, "%s", tell->refused->sentence);
@@ -94,6 +94,9 @@ static int tell_outcome(const Orrery__Tell *tell, const struct act_line *line)
         } else if (strcmp(command_original(line->words[0]), "set") == 0) {
             printf(",\"message\":"); /* It may contain a warning. */
             text_json_print(done->sentence);
+        } else if (*result) {
+            printf(",\"message\":");
+            text_json_print(result);
         }
         printf("}\n");
         return EXIT_DONE;
@@ -102,6 +105,8 @@ static int tell_outcome(const Orrery__Tell *tell, const struct act_line *line)
         printf("e%llu%s", (unsigned long long)done->ordinal,
                strchr(done->sentence, '\n') ? "\n" : "  ");
     print_lines(done->sentence, is_answer);
+    if (*result)
+        print_lines(result, false);
     return EXIT_DONE;
 }
 
@@ -119,13 +124,16 @@ static int ask(const struct act_line *line, const Orrery__Command *command, char
     question.act = &act;
     Orrery__Tell *tell = client_ask(&client, &question) ? client_hear(&client) : NULL;
     int code = EXIT_DONE;
+    struct buf result = {0};
     bool order = command && command->verb_case == ORRERY__COMMAND__VERB_DO;
     if (!tell)
         code = cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client.run);
     else if (order && tell->kind_case == ORRERY__TELL__KIND_DONE && tell->done->ordinal)
-        code = wait_for_command_effect(&client, command->do_, tell->done->ordinal);
+        code = wait_for_command_effect(&client, command->do_, tell->done->ordinal, &result);
+    buf_append(&result, bytes_of("", 1));
     if (code == EXIT_DONE)
-        code = tell_outcome(tell, line);
+        code = tell_outcome(tell, line, (char *)result.base);
+    buf_free(&result);
     if (tell)
         orrery__tell__free_unpacked(tell, NULL);
     client_close(&client);

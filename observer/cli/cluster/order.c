@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum { STEP_MS = 50, REFUSED_AT_ONCE_MS = 200, DEADLINE_MS = 30000, MEMBERS_MAX = 64 };
 /* A node that restarts is down for an instant, so one status cannot show that it stays down. */
@@ -28,11 +29,14 @@ struct pending_command {
      * that they reject. */
     uint64_t accepted_query, refused_query;
     uint64_t abandoned_query; /* The subscription to abandoned leadership transfers, or 0. */
-    uint32_t abandoned_by;    /* The leader that gave up on our transfer, or 0. */
-    size_t accepted;          /* The number of nodes that have received the command. */
-    bool *has_accepted;       /* For each of the command's nodes. */
-    uint32_t down;            /* One of them that is down and has not received the command, or 0. */
-    uint32_t down_reports;    /* The number of statuses in a row that showed such a node. */
+    uint64_t schedule_query;  /* The subscription to schedules that have started, or 0. */
+    bool runs_schedule;
+    struct buf *result;
+    uint32_t abandoned_by; /* The leader that gave up on our transfer, or 0. */
+    size_t accepted;       /* The number of nodes that have received the command. */
+    bool *has_accepted;    /* For each of the command's nodes. */
+    uint32_t down;         /* One of them that is down and has not received the command, or 0. */
+    uint32_t down_reports; /* The number of statuses in a row that showed such a node. */
     size_t status_queries;
     bool fulfilled, refused;
     char who[16], why[300];
@@ -156,6 +160,8 @@ static void handle_reply(struct pending_command *w, const Orrery__Tell *reply)
         record_command_responses(w, reply->entries, reply->id == w->refused_query);
     else if (reply->kind_case == ORRERY__TELL__KIND_ENTRIES && reply->id == w->abandoned_query)
         record_abandoned_transfer(w, reply->entries);
+    else if (reply->kind_case == ORRERY__TELL__KIND_ENTRIES && reply->id == w->schedule_query)
+        w->runs_schedule |= reply->entries->n_entries > 0;
 }
 
 /* Waits up to STEP_MS for replies and handles them. Returns false if the run has ended. */
@@ -177,6 +183,40 @@ static uint64_t now_ms(void)
     return now_awake() / 1000000;
 }
 
+/* Returns whether the command's incident is over, and if so, copies its steps after the first. */
+static bool copy_result(const Orrery__Incidents *update, uint64_t command, struct buf *into)
+{
+    for (size_t i = 0; i < update->n_incidents; i++) {
+        const Orrery__Incident *x = update->incidents[i];
+        if ((uint64_t)x->event != command || x->state == ORRERY__INCIDENT__STATE__UNFOLDING)
+            continue;
+        for (size_t k = 1; k < x->n_steps; k++)
+            buf_printf(into, "%s%s", k > 1 ? "\n" : "", x->steps[k]->sentence);
+        return true;
+    }
+    return false;
+}
+
+/* A schedule is a question, so the command waits for the answer. */
+static int await_schedule(struct pending_command *w, uint64_t command)
+{
+    const uint64_t query = client_ask_incidents(w->client, true), began = now_ms();
+    bool is_over = false;
+    for (int got = 0; !is_over && got >= 0 && now_ms() - began < DEADLINE_MS;) {
+        Orrery__Tell *reply;
+        (void)poll(&(struct pollfd){.fd = w->client->fd, .events = POLLIN}, 1, STEP_MS);
+        while (!is_over && (got = client_poll(w->client, &reply)) > 0) {
+            is_over = reply->id == query && reply->kind_case == ORRERY__TELL__KIND_INCIDENTS &&
+                      copy_result(reply->incidents, command, w->result);
+            orrery__tell__free_unpacked(reply, NULL);
+        }
+    }
+    if (!is_over)
+        buf_printf(w->result,
+                   "The schedule has not finished yet. Run 'orrery why' later for its result.");
+    return EXIT_DONE;
+}
+
 static int await_outcome(struct pending_command w, uint64_t from)
 {
     struct client *client = w.client;
@@ -189,6 +229,8 @@ static int await_outcome(struct pending_command w, uint64_t from)
     w.refused_query = subscribe_to_events(client, "OrderRefused", NULL, from);
     if (strcmp(order->verb, "transfer") == 0)
         w.abandoned_query = subscribe_to_events(client, "raft.Transfer begun=false", NULL, from);
+    if (strcasecmp(order->verb, "run") == 0 || strcasecmp(order->verb, "continue") == 0)
+        w.schedule_query = subscribe_to_events(client, "isolation.Scheduled", order, from);
     while (now_ms() - began < DEADLINE_MS) {
         bool running = poll_replies(&w);
         /* A test may end so soon after `finish` that the node's acceptance is never reported. */
@@ -218,7 +260,7 @@ static int await_outcome(struct pending_command w, uint64_t from)
         }
         accepted_at = accepted_at ? accepted_at : now_ms();
         if (slow ? w.fulfilled : now_ms() - accepted_at >= REFUSED_AT_ONCE_MS)
-            return EXIT_DONE;
+            return w.runs_schedule ? await_schedule(&w, from) : EXIT_DONE;
         if (slow && ++w.status_queries)
             request_status(client);
     }
@@ -231,11 +273,13 @@ static int await_outcome(struct pending_command w, uint64_t from)
                     DEADLINE_MS / 1000);
 }
 
-int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint64_t from)
+int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint64_t from,
+                            struct buf *result)
 {
     bool *has_accepted = must_alloc(order->n_nodes, sizeof *has_accepted);
     const int code = await_outcome(
-        (struct pending_command){.client = client, .order = order, .has_accepted = has_accepted},
+        (struct pending_command){
+            .client = client, .order = order, .result = result, .has_accepted = has_accepted},
         from);
     free(has_accepted);
     return code;

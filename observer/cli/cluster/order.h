@@ -5,7 +5,9 @@
 #include "cli/common/client.h"
 
 /* Waits until the command takes effect, is rejected or times out. `from` is the number of the
- * command's event. Prints any error and returns the exit code. */
-int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint64_t from);
+ * command's event. Prints any error and returns the exit code. If the command
+ * has run a schedule of transactions, `result` receives the lines that describe the outcome. */
+int wait_for_command_effect(struct client *client, const Orrery__Do *order, uint64_t from,
+                            struct buf *result);
 
 #endif

@@ -287,8 +287,10 @@ static bool may_have_other_writer(const struct versions *v, const struct action 
 static void resolve_numbered_read(struct versions *v, uint32_t txn, struct action *a)
 {
     a->version = a->number ? *find_slot(v, a->key, (uint32_t)a->number) : a->key;
-    if (a->number == 0)
+    if (a->number == 0) { /* The read shows the initial value, which explanations quote. */
+        v->all[a->key].value = a->value == VALUE_ANY ? v->all[a->key].value : a->value;
         return;
+    }
     if (a->version && may_have_other_writer(v, a))
         a->version = 0;
     const struct version *x = &v->all[a->version];

@@ -10,9 +10,13 @@
 
 enum { JOINED, SERVED, ESTIMATED, GRANTED, ACQUIRED, CHECKED, EXPIRED, STORED, STAMPED, ACKED };
 enum { ROUNDING_NS = 1000 };
+enum { LATE_TIMER_MS = 500 }; /* A real process may handle a timer this late. */
 
 static const char drift_excuse[] =
     "the assumption that clocks drift by at most max_drift_ppm was broken";
+
+const struct excuse clocks_jump_excuse = {"commit was out of order", "commits were out of order",
+                                          "the server's wall clock had jumped"};
 
 struct point {
     uint64_t event, ns; /* The event is 0 if there has been none. */
@@ -25,6 +29,9 @@ struct member {
     /* A client's latest grant, and the basis of its latest range. */
     struct point acquired;
     bool holds;
+    uint32_t boot;         /* The incarnation that acquired the lease. */
+    uint64_t remaining_ns; /* The time that it had left then, on its own clock. */
+    uint64_t overlapped;   /* The latest grant to another client that was counted as an overlap. */
     struct reliance lease, range;
     /* The server's latest reading, and its cluster's highest acknowledged commit. */
     struct point served, acknowledged;
@@ -36,6 +43,7 @@ struct audit {
     struct check *check;
     struct assumptions assumptions;
     struct member members[CLOCKS_SLOTS];
+    bool has_ended; /* The user has ended the run, so a client's silence means nothing. */
 };
 
 /* Returns a true time that is not later than `age_ns` ago on a node's own clock. */
@@ -81,7 +89,7 @@ static void on_estimated(struct audit *a, const struct entry *e, const Clocks__E
     if (early <= ROUNDING_NS && late <= ROUNDING_NS)
         return;
     if (assumptions_drift_broken(s, r))
-        finding_excuse_case(f, &drifted, server->served.event, e->ordinal);
+        check_excuse_harm(a->check, f, &drifted, server->served.event, e->ordinal);
     else
         finding_refute(f, (uint64_t[]){server->served.event, e->ordinal}, 2,
                        "the server's time was %.3f ms outside the range of n%u",
@@ -89,24 +97,81 @@ static void on_estimated(struct audit *a, const struct entry *e, const Clocks__E
 }
 
 /* Handles evidence that a client still considered itself the holder at the true time `held_ns`. */
-static void check_holder(struct audit *a, const struct entry *e, uint64_t held_ns)
+static void check_holder(struct audit *a, uint32_t client, uint64_t held_ns)
 {
     static const struct excuse drifted = {"lease overlapped another", "leases overlapped others",
                                           drift_excuse};
-    const struct member *holder = &a->members[e->node];
-    struct finding *f = check_find(a->check, "clocks", "one-holder");
+    struct member *holder = &a->members[client];
     for (uint32_t node = 1; node < CLOCKS_SLOTS && holder->holds; node++) {
         const struct member *other = &a->members[node];
-        if (node == e->node || other->server != holder->server || !other->acquired.event ||
+        if (node == client || other->server != holder->server ||
+            other->acquired.event <= holder->overlapped ||
             other->acquired.ns < holder->acquired.ns || other->acquired.ns + ROUNDING_NS >= held_ns)
             continue;
+        struct finding *f = check_find(a->check, "clocks", "one-holder");
+        holder->overlapped = other->acquired.event;
         if (assumptions_drift_broken(&a->assumptions, holder->lease))
-            finding_excuse_case(f, &drifted, holder->acquired.event, other->acquired.event);
+            check_excuse_harm(a->check, f, &drifted, holder->acquired.event, other->acquired.event);
         else
-            finding_refute(f,
-                           (uint64_t[]){holder->acquired.event, other->acquired.event, e->ordinal},
-                           3, "n%u acquired the lease while n%u still considered itself the holder",
-                           node, e->node);
+            finding_refute(f, (uint64_t[]){holder->acquired.event, other->acquired.event}, 2,
+                           "n%u acquired the lease while n%u still considered itself the holder",
+                           node, client);
+    }
+}
+
+/* Returns the earliest true time at which the client's timer for its lease can end. */
+static uint64_t timer_end(const struct audit *a, uint32_t client)
+{
+    const struct member *holder = &a->members[client];
+    const double ppm = assumptions_fastest_ppm(&a->assumptions, client, holder->acquired.ns);
+    return holder->acquired.ns + (uint64_t)((double)holder->remaining_ns / (1 + ppm / 1e6));
+}
+
+static bool is_holding(const struct audit *a, uint32_t client)
+{
+    const struct witness *w = a->members[client].holds ? check_witness(a->check, client) : NULL;
+    return w && w->alive && w->boot == a->members[client].boot;
+}
+
+/* A running client reports the end of its lease on time, so its silence shows that it still holds
+ * the lease. A real process can be stalled, so it is suspected only if its clock has been set. */
+static bool silence_counts(const struct audit *a, uint32_t client)
+{
+    return !check_witness(a->check, client)->paused &&
+           (a->check->simulated ||
+            a->assumptions.jumped_ns[client] > a->members[client].lease.since_ns);
+}
+
+/* Finds an overlap without waiting for the next event of the earlier holder. */
+static void check_silent_holders(struct audit *a)
+{
+    const uint64_t now = a->check->now,
+                   late_ns = a->check->simulated ? 0 : LATE_TIMER_MS * NS_PER_MS;
+    for (uint32_t node = 1; node < CLOCKS_SLOTS; node++) {
+        if (!is_holding(a, node))
+            continue;
+        const uint64_t end_ns = timer_end(a, node);
+        const bool is_overdue = silence_counts(a, node) && now > end_ns + late_ns &&
+                                now > check_witness(a->check, node)->disturbed_at + late_ns;
+        check_holder(a, node, is_overdue ? now - late_ns + 2 * (uint64_t)ROUNDING_NS : end_ns);
+    }
+}
+
+/* A real run can end before a client's silence has lasted long enough to count. */
+static void check_last_holders(struct audit *a)
+{
+    check_silent_holders(a);
+    for (uint32_t node = 1; node < CLOCKS_SLOTS; node++) {
+        const struct member *holder = &a->members[node];
+        if (!is_holding(a, node) || !silence_counts(a, node))
+            continue;
+        for (const struct member *other = a->members; other < a->members + CLOCKS_SLOTS; other++)
+            if (other->server == holder->server && other->acquired.event > holder->acquired.event &&
+                other->acquired.event > holder->overlapped && !a->check->simulated)
+                finding_unknown(check_find(a->check, "clocks", "one-holder"),
+                                "the run ended before n%u had reported the end of its lease, "
+                                "which another client had already acquired",
+                                node);
     }
 }
 
@@ -115,9 +180,12 @@ static void on_acquired(struct audit *a, const struct entry *e, const Clocks__Ac
     struct member *client = &a->members[e->node];
     const struct reliance earlier = client->lease;
     const bool renews = client->holds;
-    check_holder(a, e, e->head.mono_ns);
+    check_holder(a, e->node, e->head.mono_ns);
     check_find(a->check, "clocks", "one-holder")->judged++;
     client->holds = true;
+    client->boot = e->boot;
+    client->remaining_ns =
+        m->remaining_ms ? (m->remaining_ms - 1) * NS_PER_MS : 0; /* Rounded up. */
     client->acquired = (struct point){e->ordinal, e->head.mono_ns};
     client->lease = reliance_of(a, e, m->age_ns, m->max_drift_ppm);
     /* A renewal never shortens a lease, so the earlier grant may still decide when it ends. */
@@ -154,7 +222,7 @@ static void on_stored(struct audit *a, const struct entry *e, const Clocks__Stor
         storage->token = m->token;
         storage->token_event = e->ordinal;
     } else if (!m->fencing) {
-        finding_excuse_case(f, &unfenced, storage->token_event, e->ordinal);
+        check_excuse_harm(a->check, f, &unfenced, storage->token_event, e->ordinal);
     } else {
         finding_refute(f, (uint64_t[]){storage->token_event, e->ordinal}, 2,
                        "n%u accepted token %" PRIu64 " after it had accepted token %" PRIu64,
@@ -166,8 +234,6 @@ static void on_stamped(struct audit *a, const struct entry *e, const Clocks__Sta
 {
     static const struct excuse drifted = {"commit was out of order", "commits were out of order",
                                           drift_excuse};
-    static const struct excuse jumped = {"commit was out of order", "commits were out of order",
-                                         "the server's wall clock had jumped"};
     const struct member *client = &a->members[e->node], *server = &a->members[client->server];
     struct finding *f = check_find(a->check, "clocks", "commit-order");
     if (!server->acknowledged.event || server->acknowledged.ns > e->head.mono_ns)
@@ -176,10 +242,10 @@ static void on_stamped(struct audit *a, const struct entry *e, const Clocks__Sta
     if (m->timestamp_ns > server->timestamp)
         return;
     if (server_clock_jumped(a, client->range) || server_clock_jumped(a, server->commit))
-        finding_excuse_case(f, &jumped, server->acknowledged.event, e->ordinal);
+        check_excuse_harm(a->check, f, &clocks_jump_excuse, server->acknowledged.event, e->ordinal);
     else if (assumptions_drift_broken(&a->assumptions, client->range) ||
              assumptions_drift_broken(&a->assumptions, server->commit))
-        finding_excuse_case(f, &drifted, server->acknowledged.event, e->ordinal);
+        check_excuse_harm(a->check, f, &drifted, server->acknowledged.event, e->ordinal);
     else
         finding_refute(f, (uint64_t[]){server->acknowledged.event, e->ordinal}, 2,
                        "n%u chose a timestamp %.3f ms below that of a commit that n%u had already "
@@ -216,9 +282,9 @@ static void handle_trace(struct audit *a, const struct entry *e, int trace, cons
     } else if (trace == ACQUIRED) {
         on_acquired(a, e, m);
     } else if (trace == CHECKED) {
-        check_holder(a, e, e->head.mono_ns);
+        check_holder(a, e->node, e->head.mono_ns);
     } else if (trace == EXPIRED) {
-        check_holder(a, e, time_ago(e, ((const Clocks__Expired *)m)->late_ns));
+        check_holder(a, e->node, time_ago(e, ((const Clocks__Expired *)m)->late_ns));
         member->holds = false;
     } else if (trace == STORED) {
         on_stored(a, e, m);
@@ -245,12 +311,17 @@ static void check_event(void *state, const struct entry *e, int trace)
     }
     const void *m = trace < 0 ? NULL : check_unpack_trace(a->check, e, types[trace]);
     const Clocks__Joined *joined = trace == JOINED ? m : NULL;
-    if (!m || (joined && joined->role == CLOCKS__ROLE__SPARE))
+    if (joined && joined->role == CLOCKS__ROLE__SPARE)
         return;
-    if (e->node >= CLOCKS_SLOTS || (joined && joined->server >= CLOCKS_SLOTS))
+    if (m && (e->node >= CLOCKS_SLOTS || (joined && joined->server >= CLOCKS_SLOTS)))
         check_give_up(a->check, &clocks_checker, "only nodes n1 to n8 can be checked");
-    else
+    else if (m)
         handle_trace(a, e, trace, m);
+    if (a->check->shutting_down && !a->has_ended)
+        check_last_holders(a);
+    a->has_ended = a->check->shutting_down;
+    if (!a->has_ended && (trace == ACQUIRED || !a->check->simulated))
+        check_silent_holders(a);
 }
 
 static void *create_checker(struct check *c)

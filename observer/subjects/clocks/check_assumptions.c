@@ -29,6 +29,18 @@ double assumptions_drift_ppm(const struct assumptions *a, uint32_t node)
     return a->n ? a->history[a->n - 1].ppm[node] : 0;
 }
 
+/* A real process may still have any earlier rate, because it receives a command with a delay. */
+double assumptions_fastest_ppm(const struct assumptions *a, uint32_t node, uint64_t since_ns)
+{
+    double fastest = assumptions_drift_ppm(a, node);
+    for (size_t i = a->n; i-- > 0;) {
+        fastest = a->history[i].ppm[node] > fastest ? a->history[i].ppm[node] : fastest;
+        if (a->check->simulated && a->history[i].from_ns <= since_ns)
+            return fastest;
+    }
+    return fastest > 0 ? fastest : 0;
+}
+
 /* A real process receives a command a little later, or once it is resumed or restarted. */
 bool assumptions_changed_since(const struct assumptions *a, uint32_t node, uint64_t changed_ns,
                                uint64_t since_ns)

@@ -30,6 +30,8 @@ struct reliance {
 
 void assumptions_handle_command(struct assumptions *a, const Orrery__ClockFault *fault);
 double assumptions_drift_ppm(const struct assumptions *a, uint32_t node);
+/* Returns the highest drift that the node's clock may have had since `since_ns`. */
+double assumptions_fastest_ppm(const struct assumptions *a, uint32_t node, uint64_t since_ns);
 /* Returns whether the client's drift may have exceeded its bound at any time since it relied on it.
  */
 bool assumptions_drift_broken(const struct assumptions *a, struct reliance r);

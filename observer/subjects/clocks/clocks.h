@@ -2,6 +2,7 @@
 #ifndef ORRERY_SUBJECTS_CLOCKS_H
 #define ORRERY_SUBJECTS_CLOCKS_H
 
+#include "check/check.h"
 #include "registry/subject.h"
 #include "timeline/why/reason.h"
 
@@ -14,6 +15,7 @@ static inline bool drift_exceeds(double client_ppm, double server_ppm, double bo
     return relative_ppm > bound_ppm || relative_ppm < -bound_ppm;
 }
 
+extern const struct excuse clocks_jump_excuse;
 extern const struct checker clocks_checker;
 extern const struct narrator clocks_narrator;
 extern const struct reason clocks_reasons[];

@@ -316,9 +316,11 @@ static void describe_other_death(struct tracker *t, struct incident *x, uint32_t
                                 member)
               : step_add_event(x, "also dead", t->now);
     s->about |= node_bit(member);
-    step_say(s, "%s%s %sdeclared %s dead.",
-             set_size(s->nodes) > 1 && set_size(s->about) > 1 ? "Between them, " : "",
-             NAMES(t, s->nodes), wrong ? "wrongly " : "", NAMES(t, s->about));
+    if (s->nodes == s->about && set_size(s->nodes) == 2)
+        step_say(s, "%s %sdeclared each other dead.", NAMES(t, s->nodes), wrong ? "wrongly " : "");
+    else
+        step_say(s, "%s %sdeclared %s dead.", NAMES(t, s->nodes), wrong ? "wrongly " : "",
+                 step_format_peers(t, s).text);
 }
 
 /* Returns the incident that should report the end of the suspicion `b`: the last repair that was

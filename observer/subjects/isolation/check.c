@@ -24,6 +24,7 @@ struct open_txn {
 };
 
 struct batch {
+    uint32_t node, boot, schedule; /* These identify the database. */
     Isolation__Mode mode;
     struct history history;
     uint64_t *base; /* For each key, the number of its latest version before the batch. */
@@ -35,6 +36,10 @@ struct audit {
     struct check *check;
     struct batch **batches; /* Each node has two slots: for its clients, and for its schedule. */
     size_t n_slots;
+    /* For `check --consistency`, all committed transactions, and the names of their databases. */
+    struct history all;
+    struct words databases;
+    bool has_dirty_read;
 };
 
 static struct batch **batch_slot(struct audit *a, uint32_t node, bool of_schedule)
@@ -102,8 +107,37 @@ static void free_batch(struct batch *b)
     free(b);
 }
 
+/* The databases share nothing, so the keys of all but the first get a prefix. */
+static uint32_t add_global_key(struct audit *a, const struct batch *b, uint32_t key)
+{
+    struct buf name = {0};
+    buf_printf(&name, "n%u.%u/%u/", b->node, b->boot, b->schedule);
+    if (words_add(&a->databases, buf_bytes(&name)) == 1)
+        buf_clear(&name);
+    buf_append(&name, b->history.keys.all[key]);
+    const uint32_t global = words_add(&a->all.keys, buf_bytes(&name));
+    buf_free(&name);
+    return global;
+}
+
+static void keep_batch(struct audit *a, const struct batch *b)
+{
+    for (uint32_t i = 0; i < b->history.operations.n; i++) {
+        operations_add_copy(&a->all.operations, b->history.operations.all[i]);
+        struct operation *o = a->all.operations.all[a->all.operations.n - 1];
+        o->client = words_add(&a->all.clients, b->history.clients.all[o->client]);
+        for (struct action *x = o->actions; x < o->actions + o->n; x++) {
+            x->number += (int64_t)b->base[x->key];
+            x->value = words_add(&a->all.datatype.words, b->history.datatype.words.all[x->value]);
+            x->key = add_global_key(a, b, x->key);
+        }
+    }
+}
+
 static void close_batch(struct audit *a, struct batch **slot)
 {
+    if (*slot && a->check->history_only)
+        keep_batch(a, *slot);
     if (*slot && (*slot)->history.operations.n > 0)
         check_history_of(a->check, *slot);
     free_batch(*slot);
@@ -114,7 +148,7 @@ static void on_began(struct batch **slot, const struct entry *e, const Isolation
 {
     if (!*slot) {
         *slot = must_alloc(1, sizeof **slot);
-        (*slot)->mode = m->mode;
+        **slot = (struct batch){e->node, e->boot, m->schedule, .mode = m->mode};
         history_init(&(*slot)->history, true);
         (*slot)->history.transactional = (*slot)->history.numbered = true;
     }
@@ -157,7 +191,9 @@ static void on_read(struct audit *a, struct batch *b, const struct entry *e,
     if (!txn || m->writer == m->transaction)
         return;
     f->judged++;
-    if (m->writer && (m->version == 0 || find_txn(b, m->writer)))
+    const bool is_dirty = m->writer && (m->version == 0 || find_txn(b, m->writer));
+    a->has_dirty_read |= is_dirty;
+    if (is_dirty)
         finding_refute(f, &e->ordinal, 1, "T%u read a value that T%u had not committed",
                        m->transaction, m->writer);
     else
@@ -275,6 +311,9 @@ static void *create_checker(struct check *c)
 {
     struct audit *a = must_alloc(1, sizeof *a);
     a->check = c;
+    history_init(&a->all, true);
+    a->all.transactional = a->all.numbered = true;
+    words_init(&a->databases);
     return a;
 }
 
@@ -283,6 +322,18 @@ static void check_open_batches(void *state)
     struct audit *a = state;
     for (size_t i = 0; i < a->n_slots; i++)
         close_batch(a, &a->batches[i]);
+    if (!a->check->history_only || a->n_slots == 0)
+        return;
+    operations_sort(&a->all.operations);
+    a->check->no_history_reason =
+        check_has_given_up(a->check, &isolation_checker)
+            ? "some of the transactions' events are missing"
+        : a->has_dirty_read ? "a transaction read uncommitted data, so the order of versions is "
+                              "unknown; leave out --consistency to see that read"
+        : a->all.operations.n == 0 ? "no transaction has committed; end each one with an operation "
+                                     "such as c1, or with COMMIT"
+                                   : NULL;
+    a->check->protocol_history = a->check->no_history_reason ? NULL : &a->all;
 }
 
 static void free_checker(void *state)
@@ -291,6 +342,8 @@ static void free_checker(void *state)
     for (size_t i = 0; i < a->n_slots; i++)
         free_batch(a->batches[i]);
     free((void *)a->batches);
+    history_free(&a->all);
+    words_free(&a->databases);
     free(a);
 }
 

@@ -1,7 +1,9 @@
 /* The sentences for the events of transaction isolation. */
 #include "subjects/isolation/isolation.h"
 
+#include "isolation.pb-c.h"
 #include "registry/wording.h"
+#include "timeline/wording/template.h"
 
 static const struct event_wording events[] = {
     {"Opened", "Database opened", 0, "{node} started with an empty database"},
@@ -43,4 +45,50 @@ static const struct event_wording events[] = {
     {0},
 };
 
-const struct wording isolation_wording = {.events = events};
+void isolation_put_transactions(const uint32_t *ids, size_t n, struct buf *into)
+{
+    for (size_t i = 0; i < n; i++)
+        buf_printf(into, "%sT%u", i == 0 ? "" : i + 1 < n ? ", " : " and ", ids[i]);
+}
+
+static bool describe_wait(const struct template_input *in, struct buf *into)
+{
+    Isolation__Waits *m = isolation__waits__unpack(NULL, in->body.len, in->body.base);
+    if (!m)
+        return false;
+    buf_printf(into, "T%u had to wait for ", m->transaction);
+    isolation_put_transactions(m->blockers, m->n_blockers, into);
+    template_render(in, " before it could lock {key} on {node}", into);
+    isolation__waits__free_unpacked(m, NULL);
+    return true;
+}
+
+static bool describe_deadlock(const struct template_input *in, struct buf *into)
+{
+    Isolation__Deadlock *m = isolation__deadlock__unpack(NULL, in->body.len, in->body.base);
+    if (!m)
+        return false;
+    template_render(in, "{node} found a deadlock with the cycle of waits ", into);
+    for (size_t i = 0; i < m->n_cycle; i++)
+        buf_printf(into, "T%u → ", m->cycle[i]);
+    template_render(in, "T{cycle.0}, and chose T{victim} as the victim", into);
+    isolation__deadlock__free_unpacked(m, NULL);
+    return true;
+}
+
+/* A template cannot put a "T" before each element of a list. */
+static bool describe(const struct template_input *in, struct buf *into)
+{
+    return (template_matches(in, "Waits") && describe_wait(in, into)) ||
+           (template_matches(in, "Deadlock") && describe_deadlock(in, into));
+}
+
+static const struct command_wording commands[] = {
+    {"run SCHEDULE",
+     "runs a schedule such as `x=50 r1(x) w2(x=7) c2 w1(x+10) c1` on a fresh database"},
+    {"continue OPERATIONS", "extends the latest schedule"},
+    {0},
+};
+
+const struct wording isolation_wording = {
+    .events = events, .describe = describe, .commands = commands};

@@ -81,7 +81,7 @@ static void excuse_restart(struct limiter_check *l, const struct limiter_lane *f
         struct limiter_lane earlier = *fresh;
         earlier.boot = lane->boot;
         if (same(lane, &earlier)) {
-            finding_excuse(bound_of(l, fresh), &restarted, 1);
+            check_excuse_harm(l->check, bound_of(l, fresh), &restarted, 0, l->check->ordinal);
             return;
         }
     }

@@ -452,7 +452,15 @@ static const struct trace_handler traces[] = {
     {0},
 };
 
+/* The only harm that the checker excuses is a count that a restart has reset. */
+static struct causes find_causes_of_harm(const struct tracker *t, const struct excused_harm *harm)
+{
+    (void)harm;
+    return causes_of_action(incident_get(t, t->nodes[t->now.node].down.fault));
+}
+
 const struct narrator limiter_narrator = {
+    .causes_of_harm = find_causes_of_harm,
     .state_size = sizeof(struct story),
     .traces = traces,
     .modeled_settings =

@@ -293,8 +293,8 @@ static void check_no_replaced_versions(struct quorum_check *c, const struct entr
                     (const char *)v->value.data);
         }
     if (excused)
-        finding_excuse_case(f, &outdated[quorums_exceed_n(r->class, excused->class)],
-                            excused->event, e->ordinal);
+        check_excuse_harm(c->check, f, &outdated[quorums_exceed_n(r->class, excused->class)],
+                          excused->event, e->ordinal);
 }
 
 /* --- Verdicts --- */
@@ -352,12 +352,12 @@ static void check_read_freshness(struct quorum_check *c, const struct entry *e,
     struct regular_verdict any =
         complete_read(c->any_quorums, &r->reading_any, m, true, e->ordinal);
     if (any.stale && !v.stale)
-        finding_excuse_case(check_find(c->check, "quorum", "regular"),
-                            &stale[quorums_exceed_n(r->class, r->reading_any.written.class)],
-                            r->reading_any.written.event, e->ordinal);
+        check_excuse_harm(c->check, check_find(c->check, "quorum", "regular"),
+                          &stale[quorums_exceed_n(r->class, r->reading_any.written.class)],
+                          r->reading_any.written.event, e->ordinal);
     if (any.regressed && !v.regressed)
-        finding_excuse_case(check_find(c->check, "quorum", "forward"), &regressed,
-                            r->reading_any.read.event, e->ordinal);
+        check_excuse_harm(c->check, check_find(c->check, "quorum", "forward"), &regressed,
+                          r->reading_any.read.event, e->ordinal);
     struct finding *f = r->reading.written.write ? count_check(c, "regular") : NULL;
     if (v.stale)
         finding_refute(f, (uint64_t[]){r->reading.written.event, e->ordinal}, 2,

@@ -118,7 +118,7 @@ static void describe_sloppy_quorum(const struct tracker *t, const struct inciden
                                    struct outlook *o, node_set nodes)
 {
     if (!o->n_claims)
-        o->state = t->requests.failed > x->requests_before.failed         ? STATE(DEGRADED)
+        o->state = requests_failed_since(t, x)                            ? STATE(DEGRADED)
                    : t->requests.succeeded > x->requests_before.succeeded ? state_when_working(x)
                                                                           : STATE(UNTESTED);
     outlook_append(o,

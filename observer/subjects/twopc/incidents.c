@@ -328,6 +328,15 @@ static void record_trigger(const struct tracker *t, struct transaction *txn)
                                         .lost = n->link_event == tracker_input(t) ? n->lost : 0};
 }
 
+static bool aborted_on_its_merits(const struct transaction *txn, const Twopc__Decided *m)
+{
+    bool overdraws = false;
+    for (const struct change *c = txn->changes; c < txn->changes + txn->n_changes; c++)
+        overdraws |= *c->balance == '-';
+    return m->why == TWOPC__REASON__ROLLED_BACK || m->why == TWOPC__REASON__DEADLOCKED ||
+           (m->why == TWOPC__REASON__VOTED_NO && overdraws);
+}
+
 static void on_decided(struct tracker *t, const void *trace)
 {
     const Twopc__Decided *m = trace;
@@ -354,7 +363,10 @@ static void on_decided(struct tracker *t, const void *trace)
         x = incident_get(t, t->nodes[t->now.node].down.repair);
     if (x && x->id != txn->example_in && !(x->outages && txn->decided.ordinal))
         twopc_describe_decision(t, x, txn->in_doubt ? "decided" : "announced", txn, m);
+    const uint64_t failed = t->requests.failed;
     record_outcome(t, txn, m->outcome);
+    if (t->requests.failed > failed && aborted_on_its_merits(txn, m))
+        t->requests.declined++;
 }
 
 static void on_transaction_ended(struct tracker *t, const void *trace)

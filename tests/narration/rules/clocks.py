@@ -17,6 +17,8 @@ scenario = Scenario(
         "clocks 1 0 slow every_ms=0 fencing=false; 1000; do n2 write; 250; pause n2; do n3 write; 3000; resume n2; 1000",
         "clocks 1 0 slow every_ms=0; 1000; do n2 acquire; 500; restart n1; do n3 acquire; 3000; kill n1; do n2 sync; 6000",
         "clocks 1 0 slow every_ms=0 lease_ms=150; 1000; do n2 acquire; 6000; set n1 lease_ms=9000; do n2 acquire; 500; do n3 acquire; 6000",
+        "clocks 1 0 slow every_ms=0 lease_ms=3000; 1000; clock n1 --drift 100000; clock n3 --drift -100000; do n3 acquire; 500; do n2 acquire; 5000",
+        "clocks 1 0 slow every_ms=0 lease_ms=9000; 1000; do n2 acquire; 500; power n1; 100; restart n1; 300; do n3 write; 6000",
     ),
 )
 rules = Rules(common.rules)
@@ -58,6 +60,20 @@ describes("{node} acknowledged the commit with timestamp {count} after waiting {
 describes("{node} gave up, because {node} had denied it the lease", "GaveUp", "peer", obstacle="LEASE_TAKEN")
 describes("{node} gave up, because the grant from {node} had arrived too late", "GaveUp", "peer", obstacle="LATE_GRANT")
 describes("{node} gave up, because its request to {node} had gone unanswered", "GaveUp", "peer", obstacle="NO_ANSWER")
+
+
+@rules.past("A write with an outdated token overwrote a newer value")
+def overwritten(s):
+    assert s.since("clocks.Stored", stale=True)
+
+
+@rules.duty
+def harm_is_not_tolerated(run, _statements):
+    """A pause between a client's check and its late write must not be called tolerated."""
+    for stored in run.events("clocks.Stored", None, run.looks[-1], stale=True):
+        checked = run.events("clocks.Checked", None, stored, on=stored.client, write_id=stored.write_id)[-1]
+        for x in run.looks[-1].incidents.values():
+            assert not (x.label == "Pause" and stored.client in x.nodes and checked.ordinal < x.event < stored.ordinal and x.state == "TOLERATED")
 
 
 @rules.past("{node} started the operation {word}")

@@ -65,7 +65,7 @@ def process_changed(s, nodes, did):
 def nothing_changed(s):
     def state(w):
         return w.running, w.paused, [(w.disks.get(a) or {}, w.blocked(a, b) or w.link(a, b)) for a in w.nodes for b in w.nodes | {CLIENTS}]
-    assert state(before(s)) == state(s.run.world(s.root))
+    assert state(before(s)) == state(s.run.world(s.root)) or "never use" in s.incident.steps[0].sentence
 
 
 @rules.past("{node} was (already|still) isolated, so no other node could see the change")
@@ -208,6 +208,16 @@ def disk_command(s, actor, did, nodes):
     m = command_to(s, "disk", nodes, actor)
     assert {"repaired": m.well or m.slow_ns == 0, "filled": m.full, "made writes fail on": m.eio, "made syncs fail on": m.sync_fails,
             "corrupted a stored record on": m.corrupt, "damaged": m.eio or m.sync_fails or m.corrupt, "slowed down": m.slow_ns}[did]
+
+
+@rules.past("{nodes} never (uses its disk|use their disks), so this has no effect there")
+def disk_unused(s, nodes):
+    assert nodes <= set(s.root.command.disk.nodes) and not s.run.events("append", on=nodes)
+
+
+@rules.past("Timers use the monotonic clock, so this does not affect any timeout or lease")
+def timers_unaffected(s):
+    assert "clock" in s.root.command and s.run.protocol != "clocks"
 
 
 rules.timeless("A node verifies its records only when it starts")

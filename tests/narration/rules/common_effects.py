@@ -54,9 +54,11 @@ def messages_lost(s, nodes):
     assert nodes <= {e.from_ for e in s.since("drop", reason="DROP_LOSS")}
 
 
-@rules.past("A held message from {node} to {node} was discarded")
-def held_message_discarded(s, sender, receiver):
-    assert (s.event.raw.kind, s.event.from_, s.event.to) == ("drop", sender, receiver)
+@rules.past("{count} held message[s] from {nodes} to {nodes} (was|were) discarded")
+def held_message_discarded(s, count, senders, receivers):
+    drops = [e for e in s.since("drop", reason="DROP_LOSS") if e.from_ in senders and e.to in receivers]
+    check_pairs([(e.from_, e.to) for e in drops], senders, receivers)
+    assert count <= len(drops) and (count == len(drops) or any(e.command.link or e.command.hold for e in s.since("operator")[1:]))
     assert any(e.command.deliver and e.command.deliver.drop for e in s.run.events("operator", s.root, s.event))
 
 

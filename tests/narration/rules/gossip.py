@@ -126,10 +126,10 @@ def not_refuted(s, nodes, member, limit):
     assert nodes <= nodes_of(e for e in changes(s, "DEAD", about=member, why="EXPIRED") if limit is None or limit == e.limit_ns)
 
 
-@rules.past("{Between them, |}{nodes} {wrongly |}declared {nodes} dead[ after {duration}]")
-def declared_dead(s, between, nodes, wrongly, members, took):
+@rules.past("{nodes} {wrongly |}declared (each other|{one or both of |some of |}{nodes}) dead[ after {duration}]")
+def declared_dead(s, nodes, wrongly, partial, members, took):
     deaths = [e for e in changes(s, "DEAD", why={"EXPIRED", "UNANSWERED"}) if took is None or took == e.ns - s.root.ns]
-    check_pairs([(e.on, e.about) for e in deaths if was_running(s, e) or not wrongly], nodes, members, between)
+    check_pairs([(e.on, e.about) for e in deaths if was_running(s, e) or not wrongly], nodes, members or nodes, partial)
 
 
 def hops_of(s, e):

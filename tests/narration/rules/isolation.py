@@ -1,12 +1,15 @@
 """The sentences about schedules, transactions and the loss of an in-memory database."""
 
+import re
+from itertools import combinations, pairwise
+
 from cases import Scenario
 from grammar import Rules
 from rules import common
 from run import text_of
 
 SCHEDULES = ("{r1(x) r2(x) w1(x+10) c1 w2(x+20) c2|r1(y) r2(x) w1(x) c1 w2(y) c2|w1(x) w2(y) w3(z) w1(y) w2(z) w3(x) c1 c2 c3"
-             "|w1(x) r2(x) w2(x) a1|r1(x) oops}")
+             "|w1(x) r2(x) w2(x) a1|r1(x) oops|r1(x)w2(x)w1(x)w3(x)c1c2c3|r1(x) r2(x) r3(x) w2(x) w3(x) c1 c2 c3}")
 scenario = Scenario(
     requests=("do # run " + SCHEDULES, "do # run " + SCHEDULES, "ask # {SET x ?|SET y ?|GET x|GET z|BEGIN|COMMIT|ROLLBACK|INCR x}"),
     commands=("do # continue {c2|r4(x) c4}", "do * run " + SCHEDULES, "set # mode={read-committed|locking|snapshot|optimistic}"),
@@ -25,6 +28,8 @@ rules = Rules(common.rules)
 
 def cited(s, name, node, **fields):
     """Checks that the step's own event has this type and these values. A headline repeats one of the steps."""
+    if name in ("Waits", "Deadlock", "Aborted"):  # One step lists all of them.
+        return s.run.events(f"isolation.{name}", s.event if s.step else s.root, s.now, on=node, **fields)[0]
     events = [s.event] if s.step else [s.run.event(step.event) for step in s.incident.steps]
     return [match for e in events for match in s.run.events(f"isolation.{name}", e, e, on=node, **fields)][0]
 
@@ -66,15 +71,102 @@ def locked(s, transaction, kind, key, node):
     assert (text_of(e.key), bool(e.exclusive)) == (key, "exclusive" in kind)
 
 
-@rules.past("T{count} had to wait for T{count} before it could lock {word} on {node}")
-def waited(s, transaction, blocker, key, node):
-    e = cited(s, "Waits", node, transaction=transaction)
-    assert (text_of(e.key), e.blockers[0]) == (key, blocker)
+def transactions_in(text):
+    return [int(number) for number in re.findall(r"T(\d+)", text)]
 
 
-@rules.past("{node} found a deadlock of {count} transactions and chose T{count} as the victim")
-def deadlock(s, node, length, victim):
-    assert len(cited(s, "Deadlock", node, victim=victim).cycle) == length
+@rules.past("T{count} had to wait for {text} before it could lock {word} on {node}")
+def waited(s, transaction, blockers, key, node):
+    waits = s.since("isolation.Waits", on=node, transaction=transaction)
+    assert (key, transactions_in(blockers)) in [(text_of(e.key), e.blockers) for e in waits]
+
+
+@rules.past("{node} found a deadlock with the cycle of waits {text}, and chose T{count} as the victim")
+def deadlock(s, node, cycle, victim):
+    assert transactions_in(cycle) in [e.cycle + e.cycle[:1] for e in s.since("isolation.Deadlock", on=node, victim=victim)]
+
+
+def submitted(s):
+    """Returns the Scheduled event of the incident, and the operations of the transactions that it does not abort."""
+    e = s.since("isolation.Scheduled")[0] if not s.step else s.run.events("isolation.Scheduled", None, s.event, on=s.event.on)[-1]
+    aborted = {op.transaction for op in e.operations if op.action == "ABORT"}
+    return e, [op for op in e.operations if op.transaction not in aborted]
+
+
+def play(e, operations):
+    """Runs the operations in place. Returns the write that each read saw, each key's last write, and the values."""
+    values, writes, seen, sources = {v.key: text_of(v.value) for v in e.initial}, {}, {}, {}
+    for op in (op for op in operations if op.key):
+        if op.action == "READ":
+            sources[id(op)] = writes.get(op.key)
+        else:
+            writes[op.key] = id(op)
+            values[op.key] = text_of(op.value) if op.action == "WRITE" else str(int(seen[op.transaction, op.key]) + op.amount)
+        seen[op.transaction, op.key] = values[op.key]
+    return sources, writes, values
+
+
+def in_serial_order(operations, order):
+    assert sorted(order) == sorted({op.transaction for op in operations})
+    return sorted(operations, key=lambda op: order.index(op.transaction))
+
+
+def values_in(text):
+    return dict(re.findall(r"(\w+) = (-?\w+)", text))
+
+
+@rules.past("As written, the schedule is {conflict serializable in the order|not conflict serializable, because its conflicts form the cycle} {text}")
+def conflicts(s, verdict, listed):
+    order, operations = transactions_in(listed), submitted(s)[1]
+    edges = {(a.transaction, b.transaction) for a, b in combinations(operations, 2) if a.key and a.key == b.key and {a.action, b.action} != {"READ"}}
+    if verdict.startswith("not"):
+        assert len(order) > 2 and order[0] == order[-1] and set(pairwise(order)) <= edges
+    else:
+        assert in_serial_order(operations, order) and all(order.index(a) <= order.index(b) for a, b in edges)
+
+
+@rules.past("It is view serializable in the order {text}")
+def view_serializable(s, order):
+    e, operations = submitted(s)
+    assert play(e, operations)[:2] == play(e, in_serial_order(operations, transactions_in(order)))[:2]
+
+
+@rules.past("If it ran as written and all open transactions committed, it would end with {text}")
+def values_as_written(s, values):
+    assert values_in(values) == play(*submitted(s))[2]
+
+
+def executed(s, kind):
+    e = s.event
+    return s.run.events(f"isolation.{kind}", s.run.events("start", None, e, on=e.on)[-1], e, on=e.on, schedule=e.schedule)
+
+
+@rules.past("The final (value is|values are) {text}")
+def final_values(s, values):
+    versions = [*submitted(s)[0].initial, *(write for e in executed(s, "Committed") for write in e.writes)]
+    assert values_in(values) == {v.key: text_of(v.value) for v in versions}
+
+
+@rules.past("As the database ran them, the committed transactions were {serializable in the order|not serializable, because their dependencies form the cycle} {text}")
+def dependencies(s, verdict, listed):
+    order, commits = transactions_in(listed), executed(s, "Committed")
+    committed = {e.transaction for e in commits}
+    # A write of version n comes before the reads of that version, and those come before the next write.
+    accesses = [(write.key, write.number, "write", e.transaction) for e in commits for write in e.writes]
+    accesses += [(e.key, (e.version or 0) + 0.5, "read", e.transaction) for e in executed(s, "Read") if e.transaction in committed and e.writer != e.transaction]
+    edges = {(a[3], b[3]) for a, b in combinations(sorted(accesses), 2) if a[0] == b[0] and "write" in (a[2], b[2])}
+    if verdict.startswith("not"):
+        assert len(order) > 2 and order[0] == order[-1] and set(pairwise(order)) <= edges
+    else:
+        assert sorted(order) == sorted(committed) and all(order.index(a) <= order.index(b) for a, b in edges)
+
+
+@rules.past("The result of schedule {count} was not serializable")
+def not_serializable(s, schedule):
+    assert s.run.event(s.incident.steps[-1].event).schedule == schedule and "were not serializable" in s.incident.steps[-1].sentence
+
+
+rules.timeless("The rest are in the timeline")
 
 
 @rules.past("{node} aborted T{count}{ to break a deadlock|, because the mode changed|, because one of its commands failed}")

@@ -41,7 +41,7 @@ export function learnLine(told: Told, line: string, names: readonly string[], ab
     const what = kept[verb];
     if (!what || line.includes(' --only ')) return told;
     const nodes = named(verb === 'link' ? [first, second] : [first], names);
-    const next = line.includes('--well') ? without(told, key => nodes.some(n => key.startsWith(`${verb} ${n} `))) : { ...told };
+    const next = /--(well|repair)/.test(line) ? without(told, key => nodes.some(n => key.startsWith(`${verb} ${n} `))) : { ...told };
     for (const [, flag = '', value = ''] of line.matchAll(flags))
         if (what.includes(flag)) for (const node of nodes) next[`${verb} ${node} ${flag}`] = value;
     return next;
