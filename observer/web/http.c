@@ -17,6 +17,7 @@ struct answer {
     const char *cache;
     const char *etag;
     const char *allow;
+    const char *location;
     bool gzip;
     bool close;        /* The connection, after it. */
     const char *host;  /* As the request has it, checked; or NULL. */
@@ -93,6 +94,8 @@ static int head(struct lws *wsi, struct socket *c, const struct answer *a)
         header(&h, "connection:", "close");
     if (a->allow)
         header(&h, "allow:", a->allow);
+    if (a->location)
+        header(&h, "location:", a->location);
     /* Of a 304 it would be the length that a 200 has (RFC 9110, 8.6). */
     bool sized = a->status != 304;
     if (h.full ||
@@ -218,6 +221,20 @@ static int file(struct web *w, struct lws *wsi, struct socket *c, size_t i, cons
     return answer(wsi, c, &a);
 }
 
+static int redeem_ticket(struct web *w, struct lws *wsi, struct socket *c, const char *code)
+{
+    if (!ticket_redeem(&w->ticket, code, lws_get_socket_fd(wsi)))
+        return sentence(wsi, c, 403,
+                        "This address has expired. Open the address that Orrery printed when it "
+                        "started.\n");
+    return answer(wsi, c,
+                  &(struct answer){.status = 303,
+                                   .type = "text/plain; charset=utf-8",
+                                   .cache = "no-store",
+                                   .location = w->ticket.target,
+                                   .close = true});
+}
+
 int http_request(struct web *w, struct lws *wsi, struct socket *c, const char *path)
 {
     char host[HOST_MAX];
@@ -226,6 +243,8 @@ int http_request(struct web *w, struct lws *wsi, struct socket *c, const char *p
         return sentence(wsi, c, 403, not_here);
     if (!get && !is_head(wsi))
         return sentence(wsi, c, 405, "Only GET and HEAD requests are allowed.\n");
+    if (get && strncmp(path, TICKET_PATH, strlen(TICKET_PATH)) == 0)
+        return redeem_ticket(w, wsi, c, path + strlen(TICKET_PATH));
     if (strcmp(path, "/") == 0)
         path = "/index.html";
     for (size_t i = 0; i < w->n_assets; i++)
@@ -244,5 +263,5 @@ int http_upgrade(struct web *w, struct lws *wsi)
         return sentence(wsi, NULL, 403, "");
     if (!header_of(wsi, WSI_TOKEN_GET_URI, path, sizeof path) || strcmp(path, "/ws") != 0)
         return sentence(wsi, NULL, 404, "");
-    return w->n_pages < WEB_PAGES_MAX ? 0 : sentence(wsi, NULL, 503, "");
+    return 0;
 }

@@ -3,6 +3,7 @@
 #define ORRERY_WEB_INSIDE_H
 
 #include "web/place.h"
+#include "web/ticket.h"
 #include "web/web.h"
 
 #include <libwebsockets.h>
@@ -12,7 +13,6 @@ enum {
     FRAME_MAX = 1 << 20,       /* Bytes of one question. */
     PAGE_QUEUE_MAX = 12 << 20, /* Answers that wait for a page before it is given up. */
     CHUNK = 64 << 10,          /* Bytes that are handed to the socket at once. */
-    CONNECTIONS_MAX = 256,
     ETAG_SIZE = 40,
     URL_SIZE = 240,
 };
@@ -38,8 +38,10 @@ struct web {
     struct buf *unzipped; /* One for each asset. It stays empty until a client refuses gzip. */
     uint32_t hail_ms, stall_ms;
     struct page *pages;
-    size_t n_pages;
-    size_t n_connections;
+    size_t n_admitted, n_spectators; /* Pages that have shown either token, or the spectators'. */
+    struct lws *anonymous[WEB_CONNECTIONS_MAX]; /* All other connections, the oldest first. */
+    size_t n_anonymous;
+    struct ticket ticket;
     bool closing;
 };
 
@@ -49,6 +51,9 @@ struct socket {
     struct bytes left; /* Of an HTTP answer's body. */
     bool close;        /* The connection ends after that body. */
 };
+
+/* web.c */
+void web_remove_anonymous(struct web *w, const struct lws *wsi);
 
 /* http.c: what libwebsockets' callback is to return. */
 int http_request(struct web *w, struct lws *wsi, struct socket *c, const char *path);

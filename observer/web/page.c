@@ -25,7 +25,7 @@ struct page {
     size_t sent;
     size_t waiting;
     uint64_t took_ms; /* When it last took something, or had nothing to take. */
-    bool let_in;
+    bool let_in, is_spectator;
     bool given_up;
     enum lws_close_status close; /* Once all is sent; 0: not. */
     char reason[REASON_SIZE];
@@ -76,7 +76,6 @@ void page_new(struct web *w, struct lws *wsi, struct socket *c)
     p->connection = connection_new(w->runs, &ops, p);
     p->next = w->pages;
     w->pages = p;
-    w->n_pages++;
     c->page = p;
     lws_set_timer_usecs(wsi, (lws_usec_t)w->hail_ms * 1000);
 }
@@ -99,7 +98,8 @@ void page_free(struct page *p)
             *at = p->next;
             break;
         }
-    p->web->n_pages--;
+    p->web->n_admitted -= p->let_in;
+    p->web->n_spectators -= p->is_spectator;
     connection_free(p->connection);
     while (p->first)
         pop(p);
@@ -192,16 +192,23 @@ static bool is_token(const char *token, const char *own)
 
 static void greet(struct page *p, const Orrery__Ask *ask)
 {
-    const struct web *w = p->web;
+    struct web *w = p->web;
     if (ask->kind_case != ORRERY__ASK__KIND_HAIL) {
         show_out(p, ask->id, "The first message must contain the token.");
     } else if (!is_token(ask->hail->token, w->token) &&
                !is_token(ask->hail->token, w->looking_token)) {
         show_out(p, ask->id,
                  "The token is wrong. Open the address that Orrery printed when it started.");
+    } else if (!is_token(ask->hail->token, w->token) && w->n_spectators == WEB_SPECTATORS_MAX) {
+        show_out(p, ask->id,
+                 "Too many spectators are watching. Reload the page after one has left.");
     } else {
         p->let_in = true;
-        if (is_token(ask->hail->token, w->looking_token))
+        p->is_spectator = !is_token(ask->hail->token, w->token);
+        w->n_admitted++;
+        w->n_spectators += p->is_spectator;
+        web_remove_anonymous(w, p->wsi);
+        if (p->is_spectator)
             connection_set_read_only(p->connection);
         lws_set_timer_usecs(p->wsi, LWS_SET_TIMER_USEC_CANCEL);
         connection_answer_handshake(p->connection, ask->id, ask->hail->run);

@@ -55,14 +55,23 @@ static int connection_event(struct web *w, struct lws *wsi, enum lws_callback_re
     }
 }
 
+void web_remove_anonymous(struct web *w, const struct lws *wsi)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < w->n_anonymous; i++)
+        if (w->anonymous[i] != wsi)
+            w->anonymous[kept++] = w->anonymous[i];
+    w->n_anonymous = kept;
+}
+
 static int callback(struct lws *wsi, enum lws_callback_reasons reason, void *user, void *in,
                     size_t len)
 {
     struct web *w = lws_context_user(lws_get_context(wsi));
-    if (reason == LWS_CALLBACK_WSI_DESTROY && w->n_connections > 0)
-        w->n_connections--;
     if (!w)
         return 0;
+    if (reason == LWS_CALLBACK_WSI_DESTROY)
+        web_remove_anonymous(w, wsi);
     if (reason == LWS_CALLBACK_HTTP_CONFIRM_UPGRADE) /* It has no memory of its own yet. */
         return http_upgrade(w, wsi);
     if (!user)
@@ -109,6 +118,18 @@ static bool listen_somewhere(struct web *w, const struct web_options *o, char *w
     return true;
 }
 
+static bool make_room(struct web *w)
+{
+    if (w->n_admitted + w->n_anonymous < WEB_CONNECTIONS_MAX)
+        return true;
+    if (w->n_anonymous == 0)
+        return false;
+    struct lws *oldest = w->anonymous[0];
+    web_remove_anonymous(w, oldest);
+    lws_set_timeout(oldest, PENDING_TIMEOUT_USER_REASON_BASE, LWS_TO_KILL_SYNC);
+    return true;
+}
+
 static void somebody(uv_poll_t *poll, int status, int events)
 {
     struct web *w = poll->data;
@@ -122,14 +143,14 @@ static void somebody(uv_poll_t *poll, int status, int events)
                 uv_poll_stop(poll);
             return;
         }
-        if (w->n_connections >= CONNECTIONS_MAX) {
+        if (!make_room(w)) {
             close(fd);
             continue;
         }
         setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof one);
-        w->n_connections++;
-        if (!lws_adopt_socket_vhost(w->vhost, fd) && w->n_connections > 0)
-            w->n_connections--; /* It has closed it. */
+        struct lws *wsi = lws_adopt_socket_vhost(w->vhost, fd); /* A failure closes the socket. */
+        if (wsi)
+            w->anonymous[w->n_anonymous++] = wsi;
     }
 }
 
@@ -172,8 +193,8 @@ static bool join_loop(struct web *w, char *why, size_t why_size)
     info.foreign_loops = loops;
     info.pcontext = &w->context;
     info.server_string = "orrery";
-    info.fd_limit_per_thread = CONNECTIONS_MAX + 32;
-    info.max_http_header_pool = CONNECTIONS_MAX;
+    info.fd_limit_per_thread = WEB_CONNECTIONS_MAX + 2 * ACCEPTED_A_TURN;
+    info.max_http_header_pool = WEB_CONNECTIONS_MAX + 2 * ACCEPTED_A_TURN;
     info.max_http_header_data = 4096;
     info.timeout_secs = 10;
     info.keepalive_timeout = 15;
@@ -258,6 +279,13 @@ const char *web_front(const struct web *w)
 const char *web_looking_url(const struct web *w)
 {
     return w->looking_url;
+}
+
+void web_ticket_url(struct web *w, const char *url, char *into, size_t size)
+{
+    const char *target = strstr(url, "/#");
+    ticket_issue(&w->ticket, target);
+    snprintf(into, size, "%.*s" TICKET_PATH "%s", (int)(target - url), url, w->ticket.code);
 }
 
 static void listener_closed(uv_handle_t *handle)

@@ -4,7 +4,10 @@
  * Who may come in: whoever knows the token, from a page that we served. Host must be an address
  * that we listen at, Origin that very address, or both what is known to be in front of us; a
  * WebSocket's first message must be Hail with the token, within two seconds. Nothing is answered
- * before. */
+ * before.
+ *
+ * Nobody can lock out the owner. The number of spectators is limited, and when there is no room for
+ * a new connection, the oldest one that has shown no token is closed. */
 #ifndef ORRERY_WEB_WEB_H
 #define ORRERY_WEB_WEB_H
 
@@ -13,7 +16,12 @@
 
 #include <uv.h>
 
-enum { WEB_PORT = 7400, WEB_PORTS_TRIED = 100, WEB_PAGES_MAX = 128 };
+enum {
+    WEB_PORT = 7400,
+    WEB_PORTS_TRIED = 100,
+    WEB_SPECTATORS_MAX = 128,
+    WEB_CONNECTIONS_MAX = 384
+};
 
 struct web;
 
@@ -38,6 +46,8 @@ const char *web_url(const struct web *w); /* With the token in its fragment. */
 const char *web_front(const struct web *w);
 /* Of those who may look at runs that are on, and touch nothing: with a token of theirs. */
 const char *web_looking_url(const struct web *w);
+/* Writes an address without a token, which leads a browser once to `url` (see web/ticket.h). */
+void web_ticket_url(struct web *w, const char *url, char *into, size_t size);
 
 /* Lets go of the loop, which then ends by itself; its connections are gone when this returns or
  * soon after. */

@@ -79,7 +79,8 @@ static int observe(const struct observed_options *options, int out)
         fprintf(stderr, "%s\n", why);
         return 3;
     }
-    int n = snprintf(line, sizeof line, "%u %s\n", web_port(c.web), web_token(c.web));
+    int n = snprintf(line, sizeof line, "%u %s %s\n", web_port(c.web), web_token(c.web),
+                     strchr(web_looking_url(c.web), '=') + 1);
     if (write(out, line, (size_t)n) != n)
         return 4;
     close(out);
@@ -115,7 +116,7 @@ void observed_begin(struct observed *o, const struct observed_options *options)
     assert_non_null(fgets(line, sizeof line, in));
     fclose(in);
     unsigned port;
-    assert_int_equal(sscanf(line, "%u %79s", &port, o->token), 2);
+    assert_int_equal(sscanf(line, "%u %79s %79s", &port, o->token, o->spectator_token), 3);
     o->port = (uint16_t)port;
 }
 

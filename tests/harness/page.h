@@ -16,7 +16,7 @@ enum { PAGE_DEADLINE_MS = 60000 };
 struct observed { /* An observer, as a child of the test. */
     pid_t pid;
     uint16_t port;
-    char token[80];
+    char token[80], spectator_token[80];
     char home[64];
 };
 

@@ -3,6 +3,7 @@
 import os
 import re
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -13,6 +14,20 @@ from pathlib import Path
 
 ORRERY = os.path.abspath(sys.argv.pop(1))
 PROXY = "https://lab.example"
+
+
+def redirect(address, path, user=os.geteuid()):
+    """Returns the status and the location that a user of this machine gets."""
+    host, port = address.split(":")
+    os.seteuid(user)
+    client = socket.socket()
+    os.seteuid(os.getuid())
+    with closing(HTTPConnection(address)) as connection:
+        client.connect((host, int(port)))
+        connection.sock = client
+        connection.request("GET", path)
+        response = connection.getresponse()
+        return response.status, response.getheader("location")
 
 
 class Address(unittest.TestCase):
@@ -75,7 +90,23 @@ class Address(unittest.TestCase):
                  "browser %s --tab": "browser {} --tab", "missing": "wslview {}", "": "wslview {}"}
         for value, expected in cases.items():
             with self.subTest(value), self.serving("--port 0", BROWSER=value, PATH=str(self.folder)) as urls:
-                self.assertEqual(opened.read_text().strip(), expected.format(next(urls)))
+                pattern = re.escape(expected).replace(r"\{\}", r"http://127\.0\.0\.1:\d+/open/\w+")
+                self.assertRegex(opened.read_text(), f"^{pattern}$")
+
+    def test_the_browser_gets_a_ticket_instead_of_the_token(self):
+        opened, browser = self.folder / "opened", self.folder / "browser"
+        os.mkfifo(opened)
+        browser.write_text(f'#!/bin/sh\necho "$1" >"{opened}"\n')
+        browser.chmod(0o700)
+        with self.serving("run wal --sim --port 0", BROWSER=str(browser)) as urls:
+            address, path = re.fullmatch(r"http://(.*?)(/.*)", opened.read_text().strip()).groups()
+            target = next(urls).removeprefix(f"http://{address}")
+            self.assertNotIn(re.search(r"token=(\w+)", target)[1], path)
+            self.assertEqual(redirect(address, "/open/" + 32 * "0"), (403, None))
+            if os.geteuid() == 0:
+                self.assertEqual(redirect(address, path, user=65534), (403, None))
+            self.assertEqual(redirect(address, path), (303, target))
+            self.assertEqual(redirect(address, path), (403, None))
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 
 #include "base/process_stat.h"
 #include "page.h"
+#include "web/web.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -296,6 +297,39 @@ static void half_requests_keep_nobody_out(void **state)
         close(fds[i]);
 }
 
+/* Each kind of connection without a token could fill the server by itself. */
+static void nobody_locks_out_the_owner(void **state)
+{
+    enum { IDLE = WEB_CONNECTIONS_MAX + 20 };
+    static struct page_client spectators[WEB_SPECTATORS_MAX], idle[IDLE];
+    struct observed as_spectator = observer;
+    struct page_client c;
+    (void)state;
+    memcpy(as_spectator.token, observer.spectator_token, sizeof observer.token);
+    for (size_t i = 0; i < WEB_SPECTATORS_MAX; i++)
+        page_enter(&spectators[i], &as_spectator, "");
+    assert_int_equal(page_shake(&c, observer.port, "/ws", host, origin), 101);
+    hail(&c, observer.spectator_token);
+    shown_out(&c, 1008);
+    for (int upgraded = 0; upgraded < 2; upgraded++) {
+        for (size_t i = 0; i < IDLE; i++)
+            if (upgraded)
+                assert_int_equal(page_shake(&idle[i], observer.port, "/ws", host, origin), 101);
+            else
+                idle[i] = (struct page_client){.fd = page_connect(observer.port)};
+        page_enter(&c, &observer, "");
+        page_leave(&c);
+        for (size_t i = 0; i < IDLE; i++)
+            page_leave(&idle[i]);
+    }
+    for (size_t i = 0; i < WEB_SPECTATORS_MAX; i++) {
+        Orrery__Tell *tell = page_answer(&spectators[i], hail(&spectators[i], ""));
+        assert_non_null(tell);
+        orrery__tell__free_unpacked(tell, NULL);
+        page_leave(&spectators[i]);
+    }
+}
+
 /* Seconds of a processor that it has used. */
 static double used(const struct observed *o)
 {
@@ -342,6 +376,7 @@ int main(void)
         cmocka_unit_test(files_are_served),
         cmocka_unit_test(nothing_else_is),
         cmocka_unit_test(half_requests_keep_nobody_out),
+        cmocka_unit_test(nobody_locks_out_the_owner),
         cmocka_unit_test(who_finds_no_descriptor_free_waits_for_one),
     };
     return cmocka_run_group_tests(tests, begin, end);

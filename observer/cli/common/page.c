@@ -80,8 +80,10 @@ static void exec_first_browser(const char *url)
 }
 
 /* Ours no longer once it runs: the browser may outlive us. */
-void page_open_browser(const char *url)
+void page_open_browser(struct web *web, const char *url)
 {
+    char ticket[200];
+    web_ticket_url(web, url, ticket, sizeof ticket);
     pid_t pid = fork();
     if (pid > 0)
         waitpid(pid, NULL, 0);
@@ -94,7 +96,7 @@ void page_open_browser(const char *url)
     for (int fd = 0; fd < 3 && nothing >= 0; fd++)
         dup2(nothing, fd);
     if (chdir("/") == 0) /* An empty or relative entry of PATH must not find a program here. */
-        exec_first_browser(url);
+        exec_first_browser(ticket);
     _exit(127);
 }
 
@@ -156,7 +158,7 @@ static void say_where(const struct observer *o, const struct page_wish *wish, co
     }
     fflush(stdout);
     if (!wish->no_open && !wish->json)
-        page_open_browser(url);
+        page_open_browser(o->web, url);
 }
 
 /* As it was called then; one that is no plain word stands in the catalogue all the same. */

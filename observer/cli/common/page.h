@@ -28,8 +28,9 @@ void page_stop(void);                         /* Makes page_serve() return, as C
 /* The parts of page_serve(), for a command that has its own event loop. */
 struct web *page_listen(struct uv_loop_s *loop, struct runs *runs, const struct page_wish *wish,
                         char *why, size_t why_size); /* NULL and a sentence if it cannot. */
-/* Tries $BROWSER, then wslview, and then xdg-open if there is a desktop. */
-void page_open_browser(const char *url);
+/* Tries $BROWSER, then wslview, and then xdg-open if there is a desktop. The token in `url` does
+ * not appear in their arguments. */
+void page_open_browser(struct web *web, const char *url);
 /* Prints `url` as it is reached through the proxy that --url names, if there is one. */
 void page_print_public_url(const struct web *web, const char *url);
 

@@ -179,7 +179,7 @@ static void announce_start(const struct run *r)
     /* Open the browser only after all nodes are ready. If the program cannot start, there is
      * nothing to show. */
     if (!r->options->headless && !r->options->no_open)
-        page_open_browser(r->page.url);
+        page_open_browser(r->page.web, r->page.url);
 }
 
 static void handle_notice(struct run *r, const struct notice *n)
@@ -213,7 +213,7 @@ static void handle_exit(struct run *r, const struct entry *e)
                        timeline_lane(session_timeline(r->session), exit->node));
         if (disk_failed && !r->broken)
             print_progress(r, line);
-        r->broken |= !(disk_failed && r->options->sandbox);
+        r->broken |= !(disk_failed && r->options->sandbox) && !r->at_limit;
     }
     orrery__exit__free_unpacked(exit, NULL);
 }
