@@ -10,7 +10,9 @@ function refuse(reason) {
 }
 
 // `node inspect` is itself a Node.js program, which starts the user's program.
-if (process.env.ORRERY_STEP && process.argv[1] !== 'inspect') {
+if (process.argv[1] === 'inspect') {
+    require('./inspect.cjs');
+} else if (process.env.ORRERY_STEP) {
     const version = process.versions.node;
     if (parseInt(version, 10) < 18) refuse(`The simulator needs Node.js 18 or later, but this is ${version}.`);
     try {

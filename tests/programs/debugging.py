@@ -11,6 +11,8 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -278,6 +280,7 @@ class Debuggers(Case):
                 self.assertTrue(more, seen)
                 seen += more
             keyboard.write(keys)
+        return seen
 
     def trace_echo(self, command, pattern):
         report = self.orrery(f"try echo --nodes 1 --for 3s --sim --seed 1 --headless --record run.orr -- {command}", 1)
@@ -375,8 +378,12 @@ class Debuggers(Case):
         Path("node.js").write_text(ECHO_JS)
         command = shlex.split(self.fail_echo("node node.js", "node.js:5 in answer"))
         with subprocess.Popen([ORRERY, *command], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as debugger:
-            self.converse(debugger.stdout, debugger.stdin, (rb"ws://127\.0\.0\.1:.*> 4 +count", b"exec 'count is ' + count\n"),
-                          (b"count is 2", b".exit\n"))
+            seen = self.converse(debugger.stdout, debugger.stdin, (rb"ws://127\.0\.0\.1:.*> 4 +count", b"exec 'count is ' + count\n"))
+            for path in "/json", "/json/list":
+                with closing(HTTPConnection(re.search(rb"ws://([^/]+)", seen)[1].decode())) as stranger:
+                    stranger.request("GET", path)
+                    self.assertEqual(stranger.getresponse().status, 404)
+            self.converse(debugger.stdout, debugger.stdin, (b"count is 2", b".exit\n"))
             self.assertEqual(debugger.wait(120), 0)
 
 
