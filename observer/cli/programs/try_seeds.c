@@ -6,6 +6,7 @@
 #include "cli/programs/mit_raft.h"
 #include "cli/programs/try_brief.h"
 #include "cli/programs/try_leads.h"
+#include "cli/programs/try_recording.h"
 #include "cli/programs/try_report.h"
 #include "course/try_notice.h"
 #include "course/try_shrink.h"
@@ -16,7 +17,6 @@
 #include "cluster/progress.h"
 #include "cluster/wrap.h"
 #include "course/assignment.h"
-#include "storage/paths.h"
 #include "timeline/schema/text.h"
 
 #include <inttypes.h>
@@ -46,22 +46,6 @@ static void put_json_start(const struct campaign *c)
 {
     buf_printf(c->json, "\"workload\":\"%s\",\"passed\":%" PRIu64 ",\"inconclusive\":%" PRIu64 ",",
                c->options.workload, c->tally.passed, c->tally.inconclusive);
-}
-
-/* Writes the path of the recording to `path`, which stays empty if nothing is to be recorded. */
-static void choose_recording_path(const struct try_options *o, struct buf *path)
-{
-    struct paths paths;
-    char why[600];
-    if (o->record)
-        buf_printf(path, "%s", o->record);
-    else if (!o->no_record && paths_make(&paths, why, sizeof why))
-        buf_printf(path, "%s/try-%s%s%s-%" PRIu64 ".orr", paths.recordings,
-                   o->assignment ? o->assignment->name : o->workload, o->assignment ? "-" : "",
-                   o->assignment ? o->assignment->file->scenarios[o->scenario]->name : "", o->seed);
-    else if (!o->no_record)
-        cli_fail(0, "%s", why);
-    buf_append(path, bytes_of("", 1));
 }
 
 struct run_report {
@@ -108,7 +92,7 @@ static void print_limit_leads(const struct campaign *c, const struct try_options
     struct buf path = {0};
     (void)fflush(stdout);
     progress("Repeating seed %" PRIu64, o->seed);
-    choose_recording_path(o, &path);
+    try_recording_choose(o, &path);
     struct run_report report = {.options = o, .recording = (const char *)path.base};
     record_run(c, o, &report, &result);
     print_leads(&report, &result);
@@ -339,7 +323,7 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     (void)fflush(stdout);
     if (!whole.no_shrink && original->worst != STEP_STOPPED && count_operations(original) > 0)
         try_shrink(&shrunk, &whole, c->workers->programs, original);
-    choose_recording_path(&whole, &path);
+    try_recording_choose(&whole, &path);
     const char *recording = (const char *)path.base;
     struct run_report report = {.options = &whole, .recording = recording};
     record_run(c, &shrunk.options, &report, &result);
