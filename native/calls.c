@@ -76,29 +76,12 @@ static const short forwarded[] = {SYS_pread64,
                                   SYS_sched_get_priority_min,
                                   SYS_sched_get_priority_max};
 
-/* These calls affect only speed, durability or other processes. Files are not simulated, so they
- * need no sync. */
-static const short ignored[] = {SYS_sched_setscheduler,
-                                SYS_sched_getscheduler,
-                                SYS_sched_setparam,
-                                SYS_sched_setattr,
-                                SYS_setpriority,
-                                SYS_ioprio_get,
-                                SYS_ioprio_set,
-                                SYS_setpgid,
-                                SYS_personality,
-                                SYS_sync,
-                                SYS_syncfs,
-                                SYS_sync_file_range,
-                                SYS_readahead,
-                                SYS_mlockall,
-                                SYS_munlockall,
-                                SYS_fsync,
-                                SYS_fdatasync,
-                                SYS_msync,
-                                SYS_fadvise64,
-                                SYS_mlock,
-                                SYS_munlock};
+/* These calls affect only speed or other processes. */
+static const short ignored[] = {
+    SYS_sched_setscheduler, SYS_sched_getscheduler, SYS_sched_setparam, SYS_sched_setattr,
+    SYS_setpriority,        SYS_ioprio_get,         SYS_ioprio_set,     SYS_setpgid,
+    SYS_personality,        SYS_sync_file_range,    SYS_readahead,      SYS_mlockall,
+    SYS_munlockall,         SYS_fadvise64,          SYS_mlock,          SYS_munlock};
 
 /* Older kernels lack these calls, or containers forbid them, so their callers have a fallback. */
 static const short optional[] = {
@@ -218,6 +201,20 @@ static long machine_call(struct thread *t, const struct call *c)
     }
 }
 
+/* The simulator intercepts a sync, to learn what survives a power failure (see watch/watch.h). It
+ * takes syncfs() for a sync of all files. Under a debugger, the invalid descriptor does nothing. */
+static long sync_call(struct thread *t, const struct call *c)
+{
+    (void)t;
+    if (c->number == SYS_fsync || c->number == SYS_fdatasync || c->number == SYS_msync)
+        (void)calls_forward(c);
+    else if (c->number == SYS_sync || c->number == SYS_syncfs)
+        (void)syncfs(-1);
+    else
+        return CALL_UNKNOWN;
+    return 0;
+}
+
 static _Noreturn void refuse_call(long number)
 {
     static const char *const names[] = {
@@ -231,8 +228,9 @@ static _Noreturn void refuse_call(long number)
 long calls_attempt(struct thread *t, const struct call *c)
 {
     static long (*const groups[])(struct thread *, const struct call *) = {
-        futex_call,  clocks_call,  transfers_call, locks_call,  files_call,   readiness_call,
-        timers_call, threads_call, signals_call,   memory_call, machine_call, cpu_specific_call};
+        futex_call,     clocks_call, transfers_call,   locks_call,   files_call,
+        readiness_call, timers_call, threads_call,     signals_call, memory_call,
+        machine_call,   sync_call,   cpu_specific_call};
     long result = options_call(c);
     for (size_t i = 0; result == CALL_UNKNOWN && i < COUNT(groups); i++)
         result = groups[i](t, c);

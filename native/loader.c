@@ -132,6 +132,17 @@ static void push_string(struct first_frame *f, const char *text)
     f->strings_size += size;
 }
 
+/* The JVM ignores TMPDIR. */
+static void push_java_temporary_folder(struct first_frame *f)
+{
+    char option[PATH_MAX];
+    const char *chosen = getenv(NATIVE_SET_PREFIX "TMPDIR");
+    (void)snprintf(option, sizeof option, "-Djava.io.tmpdir=%s",
+                   chosen ? chosen : TEMPORARY_FOLDER);
+    if (files_has_temporary_folder())
+        push_string(f, option);
+}
+
 static void push_arguments(struct first_frame *f, char **command)
 {
     push_word(f, 0); /* The number of arguments goes here. */
@@ -142,8 +153,7 @@ static void push_arguments(struct first_frame *f, char **command)
     if (strcmp(basename(world.executable), "java") == 0) {
         push_string(f, "-XX:-UsePerfData");
         push_string(f, "-XX:TieredStopAtLevel=1");
-        if (files_has_temporary_folder()) /* The JVM ignores TMPDIR. */
-            push_string(f, "-Djava.io.tmpdir=" TEMPORARY_FOLDER);
+        push_java_temporary_folder(f);
     }
     while (*++command)
         push_string(f, *command);

@@ -44,7 +44,8 @@ target_link_libraries(node_core INTERFACE node_protocols)
 
 node_layer(clients node_core node_codec)
 node_layer(seal node_base PkgConfig::SODIUM)
-node_layer(runtime node_store node_clients node_seal PkgConfig::UV Threads::Threads)
+node_layer(watch node_base)
+node_layer(runtime node_store node_clients node_seal node_watch PkgConfig::UV Threads::Threads)
 
 add_executable(orrery-node main.c)
 set_target_properties(orrery-node PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)

@@ -43,13 +43,13 @@ observer_module(cluster observer_timeline)
 # Where the program finds its files when it runs from a build folder.
 set_source_files_properties(cluster/installed.c PROPERTIES COMPILE_DEFINITIONS
     "ORRERY_CHECKOUT=\"$<IF:$<BOOL:${ORRERY_TAB}>,,${PROJECT_SOURCE_DIR}>\";ORRERY_BUILT_FILES=\"$<IF:$<BOOL:${ORRERY_TAB}>,,${ORRERY_PAGE_DIR}>\"")
-observer_module(agent observer_io node_store $<TARGET_NAME_IF_EXISTS:node_seal> PkgConfig::SODIUM)
+observer_module(agent observer_io node_store $<TARGET_NAME_IF_EXISTS:node_seal> $<TARGET_NAME_IF_EXISTS:node_watch> PkgConfig::SODIUM)
 observer_module(ml node_core)
 orrery_cores(observer_ml ml modules_all)
 if(ORRERY_TAB)
     target_compile_options(observer_ml PRIVATE -O3 -msimd128) # For DistilBERT's engine.
 endif()
-observer_module(sim observer_cluster observer_check observer_ml node_core node_store)
+observer_module(sim observer_cluster observer_check observer_ml node_core node_store $<TARGET_NAME_IF_EXISTS:node_watch>)
 observer_module(io observer_cluster PkgConfig::UV)
 observer_module(storage observer_io observer_check PkgConfig::UTF8PROC)
 observer_module(incidents observer_check observer_sim)

@@ -80,6 +80,8 @@ enum old_bug {
     BUG_OMITS_CHANNEL_DELAYS = 10,
     /* isolation: A schedule such as "r1(x)w2(x)" or "T1:R(A)" was refused. */
     BUG_REFUSES_TEXTBOOK_NOTATIONS = 11,
+    /* The simulator: Outside assignments, a power failure kept a program's unsynced files. */
+    BUG_KEEPS_UNSYNCED_FILES = 11,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -1,6 +1,9 @@
 #include "runtime/keeper.h"
 
 #include "base/process_stat.h"
+#include "base/unsynced_note.h"
+#include "watch/folder.h"
+#include "watch/watch.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -11,15 +14,18 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 /* The file descriptors of the keeper, the process that supervises the user's program. The first
  * three become the program's standard streams. */
-enum { FD_NODE = 3, FDS = 4, EXIT_NOT_STARTED = 127 };
+enum { FD_NODE = 3, FDS = 4 };
 
 static void send_to_node(const void *message, size_t size)
 {
@@ -48,19 +54,61 @@ static void raise_oom_score(void)
     close(fd);
 }
 
-static _Noreturn void run_program(char *const *argv, const char *directory, pid_t group, int errors)
+static _Noreturn void run_program(char *const *argv, const char *directory, pid_t group,
+                                  int channel)
 {
+    const bool watched = watch_is_possible(argv);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     reset_inherited_state();
     raise_oom_score();
-    if (setpgid(0, group) == 0 && chdir(directory) == 0) {
-        unsetenv("PWD");
-        execvp(argv[0], argv);
+    if (setpgid(0, group) != 0 || chdir(directory) != 0)
+        watch_give_up(channel);
+    unsetenv("PWD");
+    watch_exec(channel, argv, environ, watched);
+}
+
+/* The program's files, and what is needed to watch them. */
+struct watched {
+    char folder[PATH_MAX], writers[PATH_MAX];
+    struct file_use use;
+    int listener;
+    bool has_input; /* The node has written to the program's stdin. */
+};
+
+/* Creates the folders beside the node's own, and carries out a power failure that has been
+ * reported. The lock waits for the keeper of the previous incarnation. */
+static bool prepare_files(struct watched *w, const char *directory)
+{
+    (void)snprintf(w->folder, sizeof w->folder, "%s" PROGRAM_FOLDER_SUFFIX, directory);
+    (void)snprintf(w->writers, sizeof w->writers, "%s/../.writers", directory);
+    (void)mkdir(w->folder, 0700);
+    (void)mkdir(w->writers, 0700);
+    w->use.writers = (struct writers){w->writers, w->folder};
+    if (!synced_files_open(&w->use.synced, w->folder) || flock(w->use.synced.copy, LOCK_EX) != 0)
+        return false;
+    if (synced_files_take_power_failure(&w->use.synced)) {
+        if (folder_has_files(w->folder))
+            (void)dprintf(STDERR_FILENO, PROGRAM_LOST_UNSYNCED "\n");
+        file_use_lose_power(&w->use);
     }
-    int error = errno;
-    ssize_t ignored = write(errors, &error, sizeof error);
-    (void)ignored;
-    _exit(EXIT_NOT_STARTED);
+    return true;
+}
+
+static bool has_read_stdin(pid_t program)
+{
+    char path[40];
+    int unread = 0;
+    (void)snprintf(path, sizeof path, "/proc/%d/fd/0", program);
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    (void)ioctl(fd, FIONREAD, &unread);
+    close(fd);
+    return unread == 0;
+}
+
+static void handle_file_call(struct watched *w, pid_t program)
+{
+    w->use.started = w->use.started || (w->has_input && has_read_stdin(program));
+    watch_handle_call(w->listener, &w->use, false);
 }
 
 /* Kills this process's direct children and returns how many were killed. This cannot hit an
@@ -101,24 +149,37 @@ static void kill_descendants(void)
     }
 }
 
-/* Waits until the program exits or the node's socket closes. Returns true if the program exited. */
-static bool wait_for_exit(pid_t program, int children, int *status)
+static bool reap_children(pid_t program, int children, int *status)
 {
-    for (;;) {
-        int other;
-        for (pid_t pid; (pid = waitpid(-1, &other, WNOHANG)) > 0;)
-            if (pid == program) {
-                *status = other;
-                return true;
-            }
-        struct pollfd watched[] = {{FD_NODE, POLLIN, 0}, {children, POLLIN, 0}};
-        poll(watched, 2, -1);
-        if (watched[0].revents)
+    struct signalfd_siginfo info;
+    while (read(children, &info, sizeof info) > 0)
+        ;
+    int other;
+    for (pid_t pid; (pid = waitpid(-1, &other, WNOHANG)) > 0;)
+        if (pid == program) {
+            *status = other;
+            return true;
+        }
+    return false;
+}
+
+/* Waits until the program exits or must be stopped, and then returns true. Returns false if the
+ * node's socket closes first. */
+static bool wait_for_exit(pid_t program, int children, struct watched *w, int *status)
+{
+    struct pollfd fds[] = {{children, POLLIN, 0}, {FD_NODE, POLLIN, 0}, {w->listener, POLLIN, 0}};
+    while (!*w->use.why) {
+        poll(fds, 3, -1);
+        if (fds[0].revents && reap_children(program, children, status))
+            return true;
+        if (fds[1].revents && read(FD_NODE, &w->has_input, sizeof w->has_input) <= 0)
             return false;
-        struct signalfd_siginfo info;
-        while (read(children, &info, sizeof info) > 0)
-            ;
+        if (fds[2].revents & POLLIN)
+            handle_file_call(w, program);
+        else if (fds[2].revents)
+            fds[2].fd = -1;
     }
+    return true;
 }
 
 static void keep_only_descriptors(const int fds[FDS])
@@ -146,20 +207,27 @@ static _Noreturn void run_keeper(char *const *argv, const char *directory, const
     prctl(PR_SET_NAME, "orrery-keeper");
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     keep_only_descriptors(fds);
-    int errors[2] = {-1, -1}, children = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
-    pid_t program = children >= 0 && pipe2(errors, O_CLOEXEC) == 0 ? fork() : -1;
+    struct watched w = {.listener = -1};
+    int channel[2] = {-1, -1}, children = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
+    bool ready = children >= 0 && prepare_files(&w, directory) &&
+                 socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel) == 0;
+    pid_t program = ready ? fork() : -1;
     if (program == 0)
-        run_program(argv, directory, group, errors[1]);
+        run_program(argv, w.folder, group, channel[1]);
     struct keeper_report report = {.error = program < 0 ? errno : 0};
     for (int fd = 0; fd < FD_NODE; fd++)
         close(fd);
-    close(errors[1]);
-    if (program > 0 && read(errors[0], &report.error, sizeof report.error) <= 0)
-        report.error = 0;
+    close(channel[1]);
+    if (program > 0)
+        report.error = watch_await_start(channel[0], &w.listener);
+    if (w.listener >= 0)
+        synced_files_expect_power_failure(&w.use.synced);
     send_to_node(&program, sizeof program);
-    if (program > 0 && !wait_for_exit(program, children, &report.status) && getppid() != group)
+    if (program > 0 && !wait_for_exit(program, children, &w, &report.status) && getppid() != group)
         kill(-group, SIGKILL);
     kill_descendants();
+    memcpy(report.why, w.use.why, sizeof report.why);
+    report.is_mistake = w.use.is_mistake;
     send_to_node(&report, sizeof report);
     _exit(0);
 }
@@ -200,10 +268,19 @@ int keeper_start(struct keeper *k, char *const *argv, const char *directory)
     return 0;
 }
 
+void keeper_note_input(struct keeper *k)
+{
+    if (!k->has_input)
+        k->has_input = send(k->socket, &(bool){true}, sizeof(bool), MSG_NOSIGNAL) > 0;
+}
+
 struct keeper_report keeper_report(const struct keeper *k)
 {
     struct keeper_report report;
-    if (read(k->socket, &report, sizeof report) == (ssize_t)sizeof report)
+    ssize_t n = read(k->socket, &report, sizeof report);
+    if (n < 0 && errno == ECONNRESET) /* The keeper has left keeper_note_input() unread. */
+        n = read(k->socket, &report, sizeof report);
+    if (n == (ssize_t)sizeof report)
         return report;
     /* No report means that the supervising keeper process died, which also kills the program. */
     return (struct keeper_report){.status = SIGKILL};

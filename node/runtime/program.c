@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "core/stop_reason.h"
 #include "runtime/node.h"
 
 #include <errno.h>
@@ -96,6 +97,7 @@ void program_flush(struct node *n)
     ssize_t took = write(p->keeper.in, p->input.base + p->written, p->input.len - p->written);
     p->deaf = took < 0 && errno == EPIPE;
     p->written += took > 0 ? (size_t)took : 0;
+    keeper_note_input(&p->keeper);
     /* Compact the buffer only after half of it is sent, to keep the amortized cost low. */
     if (p->written > p->input.len / 2) {
         buf_consume(&p->input, p->written);
@@ -188,6 +190,16 @@ static void on_readable(uv_poll_t *poll, int status, int events)
         uv_poll_stop(poll);
 }
 
+static _Noreturn void stop_for_files(struct node *n, const struct keeper_report *report)
+{
+    host_program(
+        n->host, node_moment(n),
+        &(struct program_output){.kind = OUTPUT_STOPPED,
+                                 .text = bytes_str(report->why),
+                                 .code = report->is_mistake ? STOP_FOR_MISTAKE : STOP_AT_LIMIT});
+    stop_program_and_exit(n, "the program was stopped because of how it used files");
+}
+
 static void on_program_exit(uv_poll_t *poll, int status, int events)
 {
     struct node *n = poll->data;
@@ -212,6 +224,8 @@ static void on_program_exit(uv_poll_t *poll, int status, int events)
     for (int i = 0; i < READS_AT_END && read_stdout(n) > 0; i++)
         ;
     host_program_log_end(n->host, node_moment(n));
+    if (*report.why)
+        stop_for_files(n, &report);
     if (p->probe_ticks > 0)
         report_and_stop(n, OUTPUT_SILENT, bytes_of(NULL, 0));
     if (p->output.len > 0 && report.status == 0 && p->unfinished_ticks < UNFINISHED_TICKS)

@@ -3,6 +3,7 @@
 
 #include "base/random.h"
 #include "cluster/taken.h"
+#include "watch/synced_files.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -77,6 +78,7 @@ void process_power_cut(const struct process *p, const char *directory, enum ledg
         lost_ranges_record_failure(taken, strerror(errno));
         return;
     }
+    synced_files_report_power_failure(directory);
     if (ledger_overflowed(p->ledger))
         lost_ranges_record_failure(taken,
                                    "the node had too many files with unsynced writes to track");

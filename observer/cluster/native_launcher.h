@@ -25,6 +25,9 @@ enum { SCHEDULING_RULES = 3 };
 
 /* This variable names the node's folder, which every launcher gives to the program as TMPDIR. */
 #define LAUNCHER_TMPDIR "ORRERY_TMPDIR"
+/* This variable has Orrery's own TMPDIR. If the program's differs, its command has chosen that
+ * folder, and the launcher leaves it alone. */
+#define LAUNCHER_INHERITED_TMPDIR "ORRERY_INHERITED_TMPDIR"
 
 /* Thread pools usually have one worker for each processor, so this is a laptop's number. */
 enum { NATIVE_PROCESSORS = 8 };

@@ -152,11 +152,18 @@ static bool compare_ending(struct replay_pass *p, const struct replay_step *s,
     return false;
 }
 
+void replay_prepare_files(struct replay_pass *p, const struct replay_step *first)
+{
+    if (first->lost_power && p->program && p->programs->lose_power)
+        (void)p->programs->lose_power(p->program, true);
+}
+
 static bool take_step(const struct replay *r, struct replay_pass *p, const struct replay_step *s)
 {
     struct program_input input = s->input;
     struct program_step out = {0};
     if (s->first) {
+        replay_prepare_files(p, s);
         p->program = p->programs->start(p->programs, p->program);
         buf_clear(&p->log);
     }

@@ -10,7 +10,7 @@
 struct replay_step {
     struct program_input input; /* The replay owns the line. */
     uint32_t boot;
-    bool first, empty_folder, exited, interrupted; /* See proto/steps.proto. */
+    bool first, empty_folder, lost_power, exited, interrupted; /* See proto/steps.proto. */
     uint64_t previous_seq, last_seq;  /* The step emitted the events between these, and the last. */
     uint64_t first_event, last_event; /* Their ordinals, or 0 if there are none. */
 };
@@ -74,6 +74,8 @@ struct replay_pass {
     bool ended;           /* The process has ended. */
 };
 
+/* Gives the program's files the state in which this incarnation found them. */
+void replay_prepare_files(struct replay_pass *pass, const struct replay_step *first);
 /* Continues up to, but not including, step `until`. Returns false at the first difference. */
 bool replay_advance(const struct replay *r, struct replay_pass *pass, size_t until);
 /* Sets pass->stack to the lines at which the goroutines wait after the steps so far, and ends the

@@ -115,6 +115,7 @@ static void add_step(void *ctx, uint64_t now_us, const Orrery__ProgramStep *save
         .boot = saved->boot,
         .first = first,
         .empty_folder = first && saved->empty_folder,
+        .lost_power = saved->lost_power,
         .exited = saved->exited,
         .interrupted = saved->interrupted,
         .previous_seq = previous_seq,

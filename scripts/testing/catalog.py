@@ -300,6 +300,11 @@ class Catalog:
             for part, suite in (("quick", Suite.DEFAULT), ("limits", Suite.EXTENDED)):
                 command = [sys.executable, "-B", script, self.orrery, part]
                 yield Test(f"sim/programs/simulator-{part}", command, suite, Load.COMPILES, report=Report.LINES)
+        for script in self.find("tests/programs/shortcuts.py"):
+            command = [sys.executable, "-B", script, self.orrery]
+            yield Test("sim/programs/shortcuts", [*command, "Simulated"], Suite.EXTENDED, Load.COMPILES)
+            yield Test("sim/programs/shortcuts-go", [*command, "Go"], Suite.EXTENDED, Load.COMPILES, ("go",))
+            yield Test("cluster/shortcuts", [*command, "Real"], Suite.EXTENDED, Load.WAITS)
         for script in self.find("tests/programs/debugging.py"):
             for part in ("Reports", "Replays", "Debuggers"):
                 needed = ("gdb",) if part == "Debuggers" else ()

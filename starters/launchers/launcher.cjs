@@ -281,8 +281,9 @@ function replaceRandomness() {
 
 // The node's folder has another name in every run, but a path through its descriptor does not.
 function replaceTemporaryFolders() {
-    const { ORRERY_TMPDIR } = process.env;
-    if (ORRERY_TMPDIR) process.env.TMPDIR = `/proc/self/fd/${fs.openSync(ORRERY_TMPDIR)}`;
+    const { ORRERY_TMPDIR, ORRERY_INHERITED_TMPDIR = '', TMPDIR = '' } = process.env;
+    const chosen = TMPDIR !== ORRERY_INHERITED_TMPDIR;
+    if (ORRERY_TMPDIR && !chosen) process.env.TMPDIR = `/proc/self/fd/${fs.openSync(ORRERY_TMPDIR)}`;
     const create = (prefix) => {
         for (;;) {
             const path = `${prefix}${random32().toString(36).padStart(6, '0').slice(-6)}`;

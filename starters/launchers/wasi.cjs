@@ -215,8 +215,8 @@ const fileCalls = {
     fd_pwrite: (fd, vector, count, offset, result) => transfer(files.get(fd).write, vector, count, result, offset),
     fd_seek: (fd, offset, whence, result) => set64(result, files.seek(fd, Number(offset), whence)),
     fd_tell: (fd, result) => set64(result, files.seek(fd, 0, 1)),
-    fd_sync: (fd) => void files.get(fd),
-    fd_datasync: (fd) => void files.get(fd),
+    fd_sync: (fd) => files.sync(fd),
+    fd_datasync: (fd) => files.sync(fd),
     fd_close: (fd) => files.close(fd),
     fd_fdstat_get(fd, at) {
         heap().fill(0, at, at + 8);

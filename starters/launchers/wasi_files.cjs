@@ -19,7 +19,7 @@ const ERRNO = {
     ESPIPE: 70,
 };
 const [TYPE_DEVICE, TYPE_DIRECTORY, TYPE_FILE] = [2, 3, 4];
-const [APPEND, NONBLOCK] = [1, 4];
+const [APPEND, DSYNC, NONBLOCK, SYNC] = [1, 2, 4, 16];
 const PIPE_DEVICE = '/dev/orrery-pipe'; // build_go.sh makes os.Pipe() open this path.
 const PIPE_CAPACITY = 1 << 16;
 const [MAY_READ, MAY_WRITE] = [2n, 64n];
@@ -103,6 +103,7 @@ class FileTable {
                 if (file.flags & APPEND) file.position = fs.fstatSync(file.real).size;
                 const count = this.move(fs.writeSync, file, ...range);
                 touch(file.real);
+                if (file.flags & (DSYNC | SYNC)) fs.fsyncSync(file.real);
                 return count;
             };
         }
@@ -122,6 +123,12 @@ class FileTable {
         if (!file.real) fail('ESPIPE');
         const position = offset + [0, file.position, this.status(fd).size][whence];
         return position >= 0 ? (file.position = position) : fail('EINVAL');
+    }
+
+    // The simulator intercepts the call, to learn what survives a power failure.
+    sync(fd) {
+        const { real } = this.get(fd);
+        if (real) fs.fsyncSync(real);
     }
 
     truncate(fd, size) {

@@ -24,13 +24,14 @@ NODE_WALLS = {
     "protocols": {"base", "codec", "modules", "core", "machine", "kafka", "protocols"},
     "clients": {"base", "codec", "core", "clients"},
     "seal": {"base", "seal"},
-    "runtime": {"base", "codec", "core", "store", "clients", "seal", "runtime"},
+    "watch": {"base", "watch"},
+    "runtime": {"base", "codec", "core", "store", "clients", "seal", "watch", "runtime"},
     "main.c": {"base", "core", "store", "clients", "runtime"},
 }
-NO_SCHEMA = {"base", "modules", "codec", "seal"}
+NO_SCHEMA = {"base", "modules", "codec", "seal", "watch"}
 # Of node's code the observer knows base; the simulator also core and the stores, the agent how to
 # seal and the stores; the modules of ml are step functions, and know core's interface.
-NODE_IN_OBSERVER = {"sim": {"base", "core", "store"}, "agent": {"base", "seal", "store"}, "ml": {"base", "core"},
+NODE_IN_OBSERVER = {"sim": {"base", "core", "store", "watch"}, "agent": {"base", "seal", "store", "watch"}, "ml": {"base", "core"},
                     "check": {"base", "codec"}, "course": {"base", "codec"}, "tab": {"base", "codec"}}
 # Patterns mean the same to a node's breakpoints and to who looks at the timeline; and one reads the answers to what he
 # asked a node.

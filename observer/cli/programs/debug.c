@@ -132,6 +132,7 @@ static int start_debugger(struct debug *d, enum debugger debugger, size_t until)
         print_difference(d);
         return EXIT_RUN_FAILED;
     }
+    replay_prepare_files(&d->pass, &d->replay.steps[d->replay.incarnation]);
     const char *folder = program_pipes_folder(d->pass.program);
     return trace ? debugger_trace(debugger, d->argv, &d->replay, until, folder, d->printed)
                  : debugger_run(debugger, d->argv, &d->replay, until, folder);

@@ -4,6 +4,8 @@
 #include "base/now.h"
 #include "sim/program/program_answer.h"
 #include "sim/program/program_process.h"
+#include "watch/folder.h"
+#include "watch/watch.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -37,6 +39,8 @@ struct pipes {
     const char *const *argv;
     char **environment;
     struct sim_program *idle;
+    size_t n_busy;
+    char writers[PATH_MAX]; /* The folder of watch/writers.h, which is emptied after each run. */
     char python[PYTHON_VERSION_MAX];
 };
 
@@ -45,6 +49,8 @@ struct sim_program {
     struct sim_program *next; /* The next program in the idle list. */
     struct program_process process;
     char folder[PATH_MAX];
+    struct file_use files; /* It is valid once `folder` is set. */
+    bool watched;
     /* True if the program can reset its state, which is cheaper than starting a new process. */
     bool resets;
     bool fresh; /* True if the next step is the first since the node started or restarted. */
@@ -60,6 +66,7 @@ struct exchange {
     uint64_t processor_ms_max;
     size_t written;
     bool waited, out_closed, err_closed;
+    bool unwatched; /* Every process that had the filter has ended. */
     uint64_t next_sample_ns, samples, first_processor_ms, last_processor_ms, idle_ms;
 };
 
@@ -146,6 +153,21 @@ static void handle_exit(struct exchange *x)
     x->answer.over = true;
 }
 
+static void handle_file_call(struct exchange *x)
+{
+    struct file_use *files = &x->p->files;
+    files->started = !x->answer.greeting;
+    watch_handle_call(x->p->process.listener, files, true);
+}
+
+static void stop_for_files(struct exchange *x)
+{
+    struct file_use *files = &x->p->files;
+    answer_give_up(&x->answer, files->is_mistake ? STEP_STOPPED : STEP_LIMIT, "%s", files->why);
+    files->why[0] = 0;
+    files->is_mistake = false;
+}
+
 static void poll_and_service_program(struct exchange *x)
 {
     const struct program_process *process = &x->p->process;
@@ -153,9 +175,10 @@ static void poll_and_service_program(struct exchange *x)
      * switches. That wait is short, in case the log fills its pipe. */
     struct pollfd fds[] = {{x->out_closed ? -1 : process->out, POLLIN, 0},
                            {x->err_closed || !x->waited ? -1 : process->err, POLLIN, 0},
-                           {x->written < x->p->input.len ? process->in : -1, POLLOUT, 0}};
+                           {x->written < x->p->input.len ? process->in : -1, POLLOUT, 0},
+                           {x->unwatched ? -1 : process->listener, POLLIN, 0}};
     /* Poll only briefly once stdout has closed, because the program is about to exit. */
-    (void)poll(fds, 3, x->out_closed ? 1 : x->waited ? SAMPLE_MS : FIRST_WAIT_MS);
+    (void)poll(fds, 4, x->out_closed ? 1 : x->waited ? SAMPLE_MS : FIRST_WAIT_MS);
     x->waited = true;
     if (fds[2].revents)
         write_input(x);
@@ -163,6 +186,11 @@ static void poll_and_service_program(struct exchange *x)
         (void)read_stderr_chunk(x);
     if (fds[0].revents)
         (void)read_output(x);
+    if (fds[3].revents & POLLIN)
+        handle_file_call(x);
+    x->unwatched |= fds[3].revents & POLLHUP;
+    if (*x->p->files.why)
+        stop_for_files(x);
     bool due = !x->answer.over && now_awake() >= x->next_sample_ns;
     if (!x->answer.over && (due || x->out_closed) && program_process_has_exited(process)) {
         handle_exit(x);
@@ -219,15 +247,37 @@ static void send_input_and_await_reply(struct sim_program *p, bool greeting,
     detect_resource_exhaustion(&x);
 }
 
-static int make_folder(struct sim_program *p)
+static bool make_temporary_folder(char path[PATH_MAX])
 {
     const char *temporary = getenv("TMPDIR");
-    (void)snprintf(p->folder, sizeof p->folder, "%s/orrery-node-XXXXXX",
+    (void)snprintf(path, PATH_MAX, "%s/orrery-node-XXXXXX",
                    temporary && *temporary == '/' ? temporary : "/tmp");
-    if (mkdtemp(p->folder))
-        return 0;
+    if (!mkdtemp(path))
+        path[0] = 0;
+    return path[0] != 0;
+}
+
+static void remove_folders(struct sim_program *p)
+{
+    char copy[PATH_MAX + sizeof SYNCED_SUFFIX];
+    (void)snprintf(copy, sizeof copy, "%s" SYNCED_SUFFIX, p->folder);
+    close(p->files.synced.copy);
+    (void)rmdir(copy);
+    (void)rmdir(p->folder);
     p->folder[0] = 0;
-    return errno;
+}
+
+static int make_folders(struct sim_program *p)
+{
+    if ((!p->all->writers[0] && !make_temporary_folder(p->all->writers)) ||
+        !make_temporary_folder(p->folder))
+        return errno;
+    p->files.writers = (struct writers){p->all->writers, p->folder};
+    if (synced_files_open(&p->files.synced, p->folder))
+        return 0;
+    const int error = errno;
+    remove_folders(p);
+    return error;
 }
 
 /* Resets the program and waits for the line in which it announces that it is ready. Starts a new
@@ -243,10 +293,12 @@ static void reset_or_start_process(struct sim_program *p, struct program_step *s
     }
     if (p->process.pid)
         (void)program_process_end(&p->process);
-    int error = p->folder[0] ? 0 : make_folder(p);
+    int error = p->folder[0] ? 0 : make_folders(p);
     if (!error)
-        error = program_process_start(&p->process, p->all->argv, p->all->environment, p->folder);
+        error = program_process_start(&p->process, p->all->argv, p->all->environment, p->folder,
+                                      p->all->writers);
     if (!error) {
+        p->watched = p->process.listener >= 0;
         send_input_and_await_reply(p, true, step);
         return;
     }
@@ -307,6 +359,7 @@ static void run_program_step(struct sim_program *p, const struct program_input *
 static struct sim_program *acquire_program(struct sim_programs *interface, struct sim_program *p)
 {
     struct pipes *all = (struct pipes *)(void *)interface;
+    all->n_busy += !p;
     if (!p && all->idle) {
         p = all->idle;
         all->idle = p->next;
@@ -322,14 +375,28 @@ static void return_program_to_pool(struct sim_programs *interface, struct sim_pr
 {
     struct pipes *all = (struct pipes *)(void *)interface;
     if (p->folder[0])
-        program_folder_empty(p->folder);
+        synced_files_clear(&p->files.synced);
+    if (--all->n_busy == 0 && all->writers[0])
+        folder_empty(all->writers);
     p->next = all->idle;
     all->idle = p;
 }
 
 static bool has_files(const struct sim_program *p)
 {
-    return p->folder[0] && program_folder_has_files(p->folder);
+    return p->folder[0] && folder_has_files(p->folder);
+}
+
+static bool lose_power(struct sim_program *p, bool keeps_synced)
+{
+    const bool had_files = has_files(p);
+    if (p->folder[0] && p->watched)
+        file_use_lose_power(&p->files);
+    if (p->folder[0] && !keeps_synced) {
+        folder_empty(p->folder);
+        file_use_sync_all(&p->files);
+    }
+    return had_files && (p->watched || !keeps_synced);
 }
 
 static struct sim_programs *new_pipes(const char *const *argv, bool replay)
@@ -339,7 +406,8 @@ static struct sim_programs *new_pipes(const char *const *argv, bool replay)
     all->interface = (struct sim_programs){.start = acquire_program,
                                            .step = run_program_step,
                                            .stop = return_program_to_pool,
-                                           .has_files = has_files};
+                                           .has_files = has_files,
+                                           .lose_power = lose_power};
     all->argv = argv;
     all->environment = program_environment(replay);
     return &all->interface;
@@ -388,12 +456,14 @@ void program_pipes_free(struct sim_programs *programs)
         if (p->process.pid)
             (void)program_process_end(&p->process);
         if (p->folder[0])
-            (void)rmdir(p->folder);
+            remove_folders(p);
         buf_free(&p->input);
         buf_free(&p->output);
         buf_free(&p->log);
         free(p);
     }
+    if (all->writers[0])
+        (void)rmdir(all->writers);
     for (char **variable = all->environment; *variable; variable++)
         free(*variable);
     free(all->environment);

@@ -5,11 +5,12 @@
 #include "base/process_stat.h"
 #include "cluster/installed.h"
 #include "cluster/native_launcher.h"
+#include "watch/folder.h"
+#include "watch/watch.h"
 
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <limits.h>
 #include <signal.h>
 #include <spawn.h>
@@ -31,14 +32,16 @@ char **program_environment(bool replay)
 {
     char starters[PATH_MAX];
     const char *node = getenv("NODE_OPTIONS"), *python = getenv("PYTHONPATH");
+    const char *temporary = getenv("TMPDIR");
     size_t inherited = 0, own = 0;
     while (environ[inherited])
         inherited++;
-    char **all = must_alloc(inherited + 8, sizeof *all);
+    char **all = must_alloc(inherited + 9, sizeof *all);
     installed_folder("starters", starters, sizeof starters);
     all[own++] = must_copy("ORRERY_STEP=1");
     all[own++] = must_copy(replay ? "ORRERY_REPLAY=1" : "ORRERY_REPLAY=");
     all[own++] = must_copy("PYTHONHASHSEED=0");
+    CHECK(asprintf(&all[own++], LAUNCHER_INHERITED_TMPDIR "=%s", temporary ? temporary : "") >= 0);
     /* Keep Node.js from loading extra certificates, which is slow and useless without a network. */
     all[own++] = must_copy("NODE_EXTRA_CA_CERTS=");
     /* Give Node.js one I/O thread, so that file operations finish in order. This also helps in
@@ -55,11 +58,13 @@ char **program_environment(bool replay)
     return all;
 }
 
-/* Starts a child in process group `group`, or in a new group if that is 0. `fds` become its stdin,
- * stdout and stderr. Returns 0 or an errno value. */
-static int spawn(pid_t *pid, pid_t group, const char *const *argv, char **environment,
-                 const char *folder, const int fds[3])
+/* Starts a watchdog in a new process group, which it kills when `lifeline` closes. PR_SET_PDEATHSIG
+ * would kill only the program, and not its children. Returns 0 or an errno value. */
+static int spawn_watchdog(pid_t *pid, int lifeline, const char *folder, const char *run_folder)
 {
+    static const char script[] =
+        "read line; rm -rf -- \"$1\" \"$1" SYNCED_SUFFIX "\" \"$2\"; kill -s KILL 0";
+    const char *const argv[] = {"/bin/sh", "-c", script, "keeper", folder, run_folder, NULL};
     posix_spawn_file_actions_t actions;
     posix_spawnattr_t attributes;
     sigset_t all, none;
@@ -67,16 +72,15 @@ static int spawn(pid_t *pid, pid_t group, const char *const *argv, char **enviro
     sigemptyset(&none);
     CHECK(posix_spawn_file_actions_init(&actions) == 0 && posix_spawnattr_init(&attributes) == 0);
     for (int i = 0; i < 3; i++)
-        CHECK(posix_spawn_file_actions_adddup2(&actions, fds[i], i) == 0);
+        CHECK(posix_spawn_file_actions_adddup2(&actions, lifeline, i) == 0);
     CHECK(posix_spawn_file_actions_addclosefrom_np(&actions, 3) == 0);
-    CHECK(posix_spawn_file_actions_addchdir_np(&actions, folder) == 0);
-    (void)posix_spawnattr_setpgroup(&attributes, group);
+    CHECK(posix_spawn_file_actions_addchdir_np(&actions, "/") == 0);
+    (void)posix_spawnattr_setpgroup(&attributes, 0);
     (void)posix_spawnattr_setsigdefault(&attributes, &all);
     (void)posix_spawnattr_setsigmask(&attributes, &none);
     (void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF |
                                                     POSIX_SPAWN_SETSIGMASK);
-    int error =
-        posix_spawn(pid, argv[0], &actions, &attributes, (char **)(uintptr_t)argv, environment);
+    int error = posix_spawn(pid, argv[0], &actions, &attributes, (char **)(uintptr_t)argv, environ);
     (void)posix_spawn_file_actions_destroy(&actions);
     (void)posix_spawnattr_destroy(&attributes);
     if (error)
@@ -92,21 +96,45 @@ static int reap(pid_t pid)
     return status;
 }
 
-/* Starts the program. Like execvp(), it runs a script without a #! line through /bin/sh. */
+/* Runs in a forked child, because posix_spawn() cannot install a filter. `fds` become stdin,
+ * stdout, stderr and the channel of watch_exec(). */
+static _Noreturn void become_program(pid_t group, char *const *argv, char **environment,
+                                     const char *folder, const int fds[4], bool watched)
+{
+    enum { CHANNEL = 3 };
+    sigset_t none;
+    sigemptyset(&none);
+    for (int number = 1; number < NSIG; number++)
+        (void)signal(number, SIG_DFL);
+    (void)sigprocmask(SIG_SETMASK, &none, NULL);
+    for (int i = 0; i <= CHANNEL; i++)
+        if (dup2(fds[i], i) < 0 || fcntl(i, F_SETFD, i == CHANNEL ? FD_CLOEXEC : 0) != 0)
+            watch_give_up(fds[CHANNEL]);
+    closefrom(CHANNEL + 1);
+    if (setpgid(0, group) != 0 || chdir(folder) != 0)
+        watch_give_up(CHANNEL);
+    watch_exec(CHANNEL, argv, environment, watched);
+}
+
 static int spawn_program(struct program_process *p, const char *const *argv, char **environment,
                          const char *folder, const int fds[3])
 {
-    int error = spawn(&p->pid, p->keeper, argv, environment, folder, fds);
-    if (error != ENOEXEC)
-        return error;
-    size_t n = 0;
-    while (argv[n])
-        n++;
-    const char **shell = must_alloc(n + 2, sizeof *shell);
-    shell[0] = "/bin/sh";
-    memcpy(shell + 1, argv, n * sizeof *shell);
-    error = spawn(&p->pid, p->keeper, shell, environment, folder, fds);
-    free(shell);
+    char *const *command = (char *const *)(uintptr_t)argv;
+    const bool watched = watch_is_possible(command);
+    int channel[2];
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel) != 0)
+        return errno;
+    const pid_t pid = fork();
+    if (pid == 0)
+        become_program(p->keeper, command, environment, folder,
+                       (int[]){fds[0], fds[1], fds[2], channel[1]}, watched);
+    int error = errno;
+    close(channel[1]);
+    if (pid > 0) {
+        p->pid = pid;
+        error = watch_await_start(channel[0], &p->listener);
+    }
+    close(channel[0]);
     return error;
 }
 
@@ -138,20 +166,17 @@ static char **with_variable(char *variable, char **environment)
 }
 
 int program_process_start(struct program_process *p, const char *const *argv, char **environment,
-                          const char *folder)
+                          const char *folder, const char *run_folder)
 {
-    /* This watchdog kills the whole process group when its stdin closes. PR_SET_PDEATHSIG would
-     * kill only the program, and not its children. */
-    const char *const keeper[] = {"/bin/sh", "-c",   "read line; rm -rf -- \"$1\"; kill -s KILL 0",
-                                  "keeper",  folder, NULL};
     int in[2] = {-1, -1}, out[2] = {-1, -1}, err[2] = {-1, -1}, life[2] = {-1, -1};
     bool failed = pipe2(in, O_CLOEXEC) || pipe2(out, O_CLOEXEC) || pipe2(err, O_CLOEXEC) ||
                   pipe2(life, O_CLOEXEC);
     int error = failed ? errno : 0;
-    *p = (struct program_process){.lifeline = life[1], .in = in[1], .out = out[0], .err = err[0]};
+    *p = (struct program_process){
+        .lifeline = life[1], .in = in[1], .out = out[0], .err = err[0], .listener = -1};
     /* Give the watchdog only its own pipe, so that it cannot keep the program's pipes open. */
     if (!error)
-        error = spawn(&p->keeper, 0, keeper, environ, "/", (int[]){life[0], life[0], life[0]});
+        error = spawn_watchdog(&p->keeper, life[0], folder, run_folder);
     char temporary[sizeof LAUNCHER_TMPDIR + PATH_MAX];
     (void)snprintf(temporary, sizeof temporary, LAUNCHER_TMPDIR "=%s", folder);
     char **variables = with_variable(temporary, environment);
@@ -182,8 +207,8 @@ int program_process_end(struct program_process *p)
         (void)kill(p->pid, SIGKILL);
     int status = reap(p->pid);
     (void)reap(p->keeper);
-    const int fds[] = {p->in, p->out, p->err, p->lifeline};
-    for (size_t i = 0; i < 4; i++)
+    const int fds[] = {p->in, p->out, p->err, p->lifeline, p->listener};
+    for (size_t i = 0; i < sizeof fds / sizeof *fds; i++)
         close(fds[i]);
     *p = (struct program_process){0};
     return status;
@@ -227,29 +252,7 @@ struct program_usage program_process_usage(const struct program_process *p)
     return usage;
 }
 
-static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *where)
-{
-    (void)status;
-    (void)type;
-    if (where->level > 0)
-        (void)remove(path);
-    return 0;
-}
-
 void program_folder_empty(const char *folder)
 {
-    (void)nftw(folder, remove_entry, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
-}
-
-static int stop_at_file(const char *path, const struct stat *status, int type, struct FTW *where)
-{
-    (void)path;
-    (void)status;
-    (void)where;
-    return type == FTW_F;
-}
-
-bool program_folder_has_files(const char *folder)
-{
-    return nftw(folder, stop_at_file, 16, FTW_PHYS | FTW_MOUNT) > 0;
+    folder_empty(folder);
 }

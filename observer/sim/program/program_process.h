@@ -12,15 +12,17 @@ struct program_process {
     pid_t keeper;
     int lifeline;
     int in, out, err; /* Nonblocking pipes to the program's stdin, stdout and stderr. */
+    int listener;     /* See watch/watch.h. It is -1 if the program is not watched. */
 };
 
 /* Returns a simulated program's environment as a NULL-terminated list. The caller frees each string
  * and the list. With `replay`, the launchers support `orrery debug`. */
 char **program_environment(bool replay);
 
-/* Starts the program in `folder`, in a new process group. Returns 0 or an errno value. */
+/* Starts the program in `folder`, in a new process group. Returns 0 or an errno value. If this
+ * process is killed, both folders are deleted. */
 int program_process_start(struct program_process *p, const char *const *argv, char **environment,
-                          const char *folder);
+                          const char *folder, const char *run_folder);
 /* Returns whether the machine's process limit leaves room for the threads of a typical runtime. */
 bool program_process_has_room(void);
 bool program_process_has_exited(const struct program_process *p);
@@ -35,6 +37,5 @@ struct program_usage {
 struct program_usage program_process_usage(const struct program_process *p);
 
 void program_folder_empty(const char *folder);
-bool program_folder_has_files(const char *folder);
 
 #endif

@@ -3,7 +3,9 @@
 #include "sim/world/inner.h"
 
 #include "base/roster.h"
+#include "base/unsynced_note.h"
 #include "check/try_traits.h"
+#include "core/old_bugs.h"
 #include "core/stop_reason.h"
 #include "timeline/program_steps.h"
 
@@ -231,9 +233,12 @@ static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
     struct world *w = n->world;
     struct sim_programs *programs = w->options.programs;
     if (n->program.lost_files)
-        host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_LOST_FILES "\n"));
+        host_program_log(
+            n->host, sim_moment(n),
+            bytes_str(is_assignment(w) ? PROGRAM_LOST_FILES "\n" : PROGRAM_LOST_UNSYNCED "\n"));
     else if (has_setting(w, "causal_checks=true") && has_files(n))
         host_program_log(n->host, sim_moment(n), bytes_str(PROGRAM_KEPT_FILES "\n"));
+    saved->lost_power = n->program.lost_power;
     struct random r = concern_random(w, CONCERN_PROGRAM, (uint64_t)n->id << 24 | n->boot);
     n->program =
         (struct node_program){.running = programs->start(programs, n->program.running),
@@ -304,13 +309,16 @@ void program_stop(struct sim_node *n)
         programs->stop(programs, n->program.running);
 }
 
+/* An assignment's durable state belongs in the disk service, so its files never survive. */
 void program_lose_power(struct sim_node *n)
 {
-    if (!n->program.running || !is_assignment(n->world))
+    const struct world *w = n->world;
+    const bool keeps_synced = n->program.running && !is_assignment(w);
+    if (!n->program.running || !w->options.programs->lose_power ||
+        (keeps_synced && replays_bug(world_edition(w), BUG_KEEPS_UNSYNCED_FILES)))
         return;
-    n->program.lost_files = has_files(n);
-    program_stop(n);
-    n->program.running = NULL;
+    n->program.lost_power = keeps_synced;
+    n->program.lost_files |= w->options.programs->lose_power(n->program.running, keeps_synced);
 }
 
 /* Returns whether the network may duplicate the message being sent. In assignments, a reply to a

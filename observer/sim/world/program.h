@@ -67,10 +67,13 @@ struct sim_programs {
     /* Passes one input to the program and collects its output. It returns within a time limit even
      * if the program hangs. */
     void (*step)(struct sim_program *p, const struct program_input *in, struct program_step *out);
-    /* Discards the program's files, when the simulation ends or the node loses power. */
+    /* Discards the program's files, when the simulation ends. */
     void (*stop)(struct sim_programs *all, struct sim_program *p);
     /* Returns whether the program has written any files. It is NULL if programs cannot do that. */
     bool (*has_files)(const struct sim_program *p);
+    /* Deletes the program's files, or only undoes their unsynced changes. Returns whether any file
+     * may have changed. It is NULL if `has_files` is. */
+    bool (*lose_power)(struct sim_program *p, bool keeps_synced);
 
     /* The simulator sets this to the most severe outcome of any step. */
     enum step_end worst;

@@ -67,7 +67,6 @@ static bool is_frequent(uint64_t count, uint64_t total)
  * handler. */
 static bool is_independent_of_speed(const struct call *c)
 {
-    enum { CODE_NOT_SUPPORTED = 10 };
     return c && (c->failure == WORKLOAD__FAILURE__MALFORMED_REPLY ||
                  c->error_code == CODE_NOT_SUPPORTED);
 }

@@ -131,9 +131,9 @@ static struct property *report_mistake(struct run *r, uint32_t node, External__M
                                         "had to be stopped"};
     if (kind == EXTERNAL__MISTAKE_KIND__SIMULATOR_LIMIT) {
         r->at_limit = true;
-        return property_set_verdict(r, PROPERTY_PROTOCOL, VERDICT_UNKNOWN,
-                                    "the simulator could not continue to run the program on %s",
-                                    phrase_node(r, node).text);
+        return property_set_verdict(
+            r, PROPERTY_PROTOCOL, VERDICT_UNKNOWN, "%s could not continue to run the program on %s",
+            r->check->simulated ? "the simulator" : "Orrery", phrase_node(r, node).text);
     }
     const char *what =
         (size_t)kind < sizeof kinds / sizeof kinds[0] ? kinds[kind] : "broke the protocol";

@@ -1,0 +1,10 @@
+/* Operations on a whole folder. They follow no symbolic link, and stay on its file system. */
+#ifndef ORRERY_WATCH_FOLDER_H
+#define ORRERY_WATCH_FOLDER_H
+
+#include <stdbool.h>
+
+void folder_empty(const char *folder);
+bool folder_has_files(const char *folder);
+
+#endif

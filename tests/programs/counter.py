@@ -1,0 +1,87 @@
+"""counter.py MODE [PATH]: a unique-ids node that keeps a counter in a file. NODE in PATH stands for the node's name."""
+
+import json
+import mmap
+import os
+import socket
+import sqlite3
+import sys
+from pathlib import Path
+
+mode, path = [*sys.argv[1:], "counter"][:2]
+sockets = []
+
+
+def sync(name):
+    fd = os.open(name, os.O_RDONLY)
+    os.fsync(fd)
+    os.close(fd)
+
+
+def count_in_file(node):
+    file = Path(path.replace("NODE", node))
+    number = int(file.exists() and file.read_text() or 0) + 1
+    target = Path("next") if "rename" in mode else file
+    fd = os.open(target, os.O_WRONLY | os.O_CREAT | (os.O_DSYNC if mode == "dsync" else 0))
+    os.write(fd, b"%9d" % number)
+    os.close(fd)
+    if mode in ("fsync", "rename", "rename-only-file"):
+        sync(target)
+    target.rename(file)
+    if mode in ("rename", "rename-only-folder"):
+        sync(".")
+    return number
+
+
+def count_in_database(node):
+    with sqlite3.connect(path) as database:
+        database.execute("pragma synchronous = extra")
+        database.execute("create table if not exists ids (id)")
+        return database.execute("insert into ids values (0)").lastrowid
+
+
+def count_in_memory_map(node):
+    with open(path, "ab+") as file:
+        file.truncate(8)
+        with mmap.mmap(file.fileno(), 8) as memory:
+            number = int.from_bytes(memory, "big") + 1
+            memory[:] = number.to_bytes(8, "big")
+            memory.flush()
+    return number
+
+
+def count_names(node):
+    os.makedirs(path, exist_ok=True)
+    number = len(os.listdir(path))
+    Path(path, f"{node}-{number}").touch()
+    return number
+
+
+def use_socket(node):
+    sockets.append(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
+    if len(sockets) == 1:
+        sockets[0].bind(f"{path}-{node}")
+    elif node != "n1":
+        sockets[-1].sendto(b"hello", socket.MSG_DONTWAIT, f"{path}-n1")
+    return len(sockets)
+
+
+def write_logs(node):
+    """The import comes late, so that Python lists this folder and reads what another node has compiled."""
+    os.makedirs(path, exist_ok=True)
+    for name in ("all.txt", f"{node}.txt"):
+        with open(Path(path, name), "a+") as log:
+            print(node, "got a request", file=log)
+    sys.path.append(path)
+    __import__("library")
+    return os.urandom(8).hex()
+
+
+count = {"sqlite": count_in_database, "mmap": count_in_memory_map, "names": count_names, "socket": use_socket, "logs": write_logs}
+for line in sys.stdin:
+    message = json.loads(line)
+    node, body = message["dest"], message["body"]
+    reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+    if body["type"] == "generate":
+        reply["id"] = [node, count.get(mode, count_in_file)(node)]
+    print(json.dumps({"src": node, "dest": message["src"], "body": reply}), flush=True)
