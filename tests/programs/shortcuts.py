@@ -106,8 +106,8 @@ class Simulated(Case):
     def test_a_chosen_temporary_folder_is_used(self):
         for name, program in (("py", [sys.executable, "-c", "import tempfile; open(tempfile.gettempdir() + '/py', 'w')"]),
                               ("js", ["node", "-e", "fs.writeFileSync(os.tmpdir() + '/js', '')"])):
-            self.expect(1, "did not answer init|exited", f"{CALM} {SIMULATED}", "env", f"TMPDIR={self.folder}", *program)
-            self.assertTrue((self.folder / name).exists())
+            self.expect(1, "did not answer init|exited", f"{CALM} {SIMULATED}", "env", f"TMPDIR={self.folder}/tmp", *program)
+            self.assertTrue((self.folder / "tmp" / name).exists())
 
     def test_failures_get_recordings_of_their_own_and_old_ones_are_deleted(self):
         recordings = self.folder / "orrery/recordings"

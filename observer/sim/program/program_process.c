@@ -36,12 +36,15 @@ char **program_environment(bool replay)
     size_t inherited = 0, own = 0;
     while (environ[inherited])
         inherited++;
-    char **all = must_alloc(inherited + 9, sizeof *all);
+    char **all = must_alloc(inherited + 10, sizeof *all);
     installed_folder("starters", starters, sizeof starters);
     all[own++] = must_copy("ORRERY_STEP=1");
     all[own++] = must_copy(replay ? "ORRERY_REPLAY=1" : "ORRERY_REPLAY=");
     all[own++] = must_copy("PYTHONHASHSEED=0");
-    CHECK(asprintf(&all[own++], LAUNCHER_INHERITED_TMPDIR "=%s", temporary ? temporary : "") >= 0);
+    /* The dot sets this value apart from the same folder in the user's command. */
+    for (size_t i = 0; temporary && *temporary && i < 2; i++)
+        CHECK(asprintf(&all[own++], "%s=%s/.", i ? "TMPDIR" : LAUNCHER_INHERITED_TMPDIR,
+                       temporary) >= 0);
     /* Keep Node.js from loading extra certificates, which is slow and useless without a network. */
     all[own++] = must_copy("NODE_EXTRA_CA_CERTS=");
     /* Give Node.js one I/O thread, so that file operations finish in order. This also helps in

@@ -159,7 +159,7 @@ static char **read_env_command(const char *const *argv)
         !realpath(command[0], executable))
         return NULL;
     for (size_t i = 1; i < end; i++)
-        if (environment_differs(argv[i]))
+        if (environment_differs(argv[i]) || strncmp(argv[i], "TMPDIR=", strlen("TMPDIR=")) == 0)
             set_prefixed(NATIVE_SET_PREFIX, argv[i], strchr(argv[i], '=') + 1);
     (void)setenv(NATIVE_NAME, command[0], 1);
     return argv_concat((const char *[]){executable, NULL}, command + 1, argv_count(command + 1));
