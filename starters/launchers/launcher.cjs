@@ -27,7 +27,9 @@ function refusal(action) {
     return function () {
         const { stack } = new Error();
         const tool = /node_modules\/((?:@[\w.-]+\/)?\w[\w.-]*)/.exec(stack)?.[1];
-        const own = stack.split('\n').find((frame) => frame.includes('/') && !/[ (]node:|node_modules|\/launchers\//.test(frame));
+        const own = stack
+            .split('\n')
+            .find((frame) => frame.includes('/') && !/[ (]node:|node_modules|\/launchers\//.test(frame));
         const place = own ? ` The call came from ${/[^/]+:\d+(?=:)/.exec(own)}.` : '';
         const advice = tool ? ' If it only starts your program, run the program directly with node.' : '';
         refuse(`The ${tool ? `package ${tool}` : 'program'} ${action}, which cannot be simulated.${place}${advice}`);

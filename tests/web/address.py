@@ -89,7 +89,7 @@ class Address(unittest.TestCase):
         cases = {f"{self.folder}/my browser": "my browser {}", "missing::browser --tab": "browser --tab {}",
                  "browser %s --tab": "browser {} --tab", "missing": "wslview {}", "": "wslview {}"}
         for value, expected in cases.items():
-            with self.subTest(value), self.serving("--port 0", BROWSER=value, PATH=str(self.folder)) as urls:
+            with self.subTest(value), self.serving("--port 0", BROWSER=value, PATH=str(self.folder)):
                 pattern = re.escape(expected).replace(r"\{\}", r"http://127\.0\.0\.1:\d+/open/\w+")
                 self.assertRegex(opened.read_text(), f"^{pattern}$")
 

@@ -396,6 +396,8 @@ static bool lose_power(struct sim_program *p, bool keeps_synced)
         folder_empty(p->folder);
         file_use_sync_all(&p->files);
     }
+    /* A reset may skip the start of main(), where the program could have opened the old files. */
+    p->resets &= !(had_files && keeps_synced);
     return had_files && (p->watched || !keeps_synced);
 }
 

@@ -78,7 +78,8 @@ void check_progress_by_node(struct run *r)
     for (uint32_t i = 0; i < r->n_calls; i++) {
         const struct call *c = &r->calls[i];
         struct requests *q = &nodes[c->node][c->f];
-        if (!c->complete_event || (c->auxiliary && c->f != F_COMMIT))
+        /* The final reads have a check of their own. */
+        if (!c->complete_event || (c->auxiliary && c->f != F_COMMIT) || (c->final && !call_ok(c)))
             continue;
         q->answered |= is_answer(r, c);
         q->failed += !c->node_down;

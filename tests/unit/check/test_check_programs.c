@@ -173,7 +173,7 @@ TEST(reports_name_storms_errors_and_default_values)
     begin("workload=unique-ids");
     call(1, "generate", "{}", "{'id':1}");
     call(1, "generate", "{}", "11");
-    call(2, "generate", "{}", NULL);
+    call(1, "generate", "{}", NULL);
     for (int i = 0; i < 1500; i++) {
         run.now -= 2 * MS;
         message(1, 2, "ack", "{}", ARRIVES);
@@ -193,7 +193,7 @@ TEST(reads_of_sets)
     final_reads(has_17, has_17, has_17);
     fails("integrity", "this element is a string");
     broadcast_17("workload=broadcast", ARRIVES);
-    call(2, "broadcast", "{'message':18}", NULL);
+    call(1, "broadcast", "{'message':18}", NULL);
     final_reads(has_17, has_17, "{'messages':[17,17]}");
     warns("integrity", "17 more than once");
     broadcast_17("workload=broadcast", ARRIVES);
@@ -205,7 +205,7 @@ TEST(reads_of_sets)
     fails("final-reads", "n2 did not answer the read request");
     broadcast_17("workload=broadcast strict=false", ARRIVES);
     final_reads(has_17, NULL, has_17);
-    warns("final-reads", "n2");
+    fails("final-reads", "n2");
 }
 
 TEST(unfair_runs_are_inconclusive)
@@ -276,7 +276,7 @@ TEST(availability_and_progress)
     call(2, "generate", "{}", "{'id':1}");
     expect(VERDICT_UNKNOWN, "faults", "recovery was not tested");
     begin("workload=unique-ids availability=1");
-    call(2, "generate", "{}", "{'id':1}");
+    call(1, "generate", "{}", "{'id':1}");
     struct request q;
     invoke(&q, 1, "generate", "{}");
     message(1, 2, "reserve", "{}", CUT);
@@ -302,7 +302,7 @@ TEST(mistakes)
 static void add_with_timeouts(const char *settings)
 {
     begin(settings);
-    call(1, "add", "{'delta':4}", "{}");
+    call(2, "add", "{'delta':4}", "{}");
     call(2, "add", "{'delta':-5}", NULL);
     call(2, "add", "{'delta':3}", NULL);
     call(2, "add", "{'delta':3}", NULL);
