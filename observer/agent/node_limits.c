@@ -13,7 +13,7 @@
 /* These sizes were measured in the first seconds of sandboxes with hundreds of nodes. */
 enum {
     OBSERVER_NODE_BYTES = 256 << 10,
-    OBSERVER_PAIR_BYTES = 400,
+    OBSERVER_PAIR_BYTES = 100,
     PROCESS_BYTES = 3 << 20,
     OBSERVER_BYTES = 64 << 20,
     OBSERVER_ADDRESS_BYTES = 512 << 20, /* Most of it is reserved for threads, and never used. */
@@ -58,9 +58,11 @@ bool cluster_fits_memory(const struct cluster_instance *in, uint64_t nodes, bool
     if (nodes <= ALWAYS_FITS || nodes <= overridden_node_count())
         return true;
     const struct subject *subject = subject_find(in->protocol);
-    bool dense = subject && subject->pair_bytes && !instance_has_setting(in, subject->sparse_if);
-    struct footprint observer = {OBSERVER_NODE_BYTES,
-                                 dense ? subject->pair_bytes : OBSERVER_PAIR_BYTES};
+    struct footprint observer = {OBSERVER_NODE_BYTES, OBSERVER_PAIR_BYTES};
+    if (subject && subject->pair_bytes)
+        observer.pair_bytes = subject->pair_bytes;
+    if (subject && instance_has_setting(in, subject->sparse_if))
+        observer.pair_bytes /= 3;
     struct footprint all = observer;
     all.node_bytes += local_processes ? PROCESS_BYTES : 0;
     uint64_t limit = machine_capacity().limit_bytes;

@@ -185,7 +185,7 @@ struct subject {
     const char *const *layout;
     bool grows; /* An added node is a full member, so a --disk folder may reopen with more nodes. */
     /* The memory that a simulated cluster needs for each ordered pair of nodes, or 0 for the usual
-     * amount. The usual amount also applies with the "KEY=VALUE" setting in `sparse_if`. */
+     * amount. It needs only a third as much with the "KEY=VALUE" setting in `sparse_if`. */
     uint32_t pair_bytes;
     const char *sparse_if;
     /* The settings whose change in a running cluster gives up a guarantee. The array ends with an

@@ -47,4 +47,5 @@ const struct subject subject_gossip = {
     .read_at_start = "seeds",
     .grows = true,
     .pair_bytes = 160,
+    .sparse_if = "membership=false",
 };

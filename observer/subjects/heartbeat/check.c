@@ -156,7 +156,8 @@ static void take_process(struct heartbeat_check *h, const struct entry *e)
 {
     uint32_t node = landmarks_lane(e);
     bool spawned = e->head.body == ORRERY__EVENT__BODY_SPAWN;
-    if (node < 1 || node > h->check->n)
+    /* Every run's spawns and exits come here, so a run without heartbeats must not create pairs. */
+    if (!h->seen || node < 1 || node > h->check->n)
         return;
     struct watcher *w = heartbeat_watcher(h, node);
     keep_paths(w);

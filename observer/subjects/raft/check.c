@@ -154,7 +154,7 @@ static void take_start(struct raft_check *r, uint32_t node)
     n->lost = n->unsynced = n->unled = false;
     raft_log_reset(r, n, 0);
     raft_order_reset(n);
-    check_witness(r->check, node)->tracks_proposals = n->told;
+    check_witness(r->check, node)->tracks_proposals = false; /* Until its first message. */
     for (size_t k = 0; k < i->n_logs; k++)
         if (strcmp(i->logs[k], "log") == 0)
             n->log = (uint32_t)k;

@@ -50,8 +50,10 @@ static void take_send(struct raft_check *r, struct raft_node *n, const struct en
     struct bytes message = wire_bytes(e->head.payload, SEND_BODY);
     uint64_t session = forwarded_session(message);
     use_session(&n->replies, session);
+    struct witness *w = check_witness(r->check, e->node);
+    w->tracks_proposals = n->told;
     if (session || message.len == 0) /* An event omits a large message, which may be a Forward. */
-        check_witness(r->check, e->node)->proposed_at = e->ordinal;
+        w->proposed_at = e->ordinal;
 }
 
 static void take_append(struct raft_node *n, struct bytes append)
