@@ -260,7 +260,8 @@ struct incident_step *step_add_harm(const struct tracker *t, struct incident *x,
 void incident_harm_headline(struct incident *x, const struct incident_step *s, const char *format,
                             ...)
 {
-    if (!s->harm || s->fact < x->harm)
+    /* Lost data is the worst harm, and the others are declared in order of severity. */
+    if (!s->harm || (s->fact != FACT(LOST) && (x->harm == FACT(LOST) || s->fact < x->harm)))
         return;
     x->harm = s->fact;
     WRITE_AT(x->harm_headline, 0, format);

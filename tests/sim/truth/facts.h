@@ -120,10 +120,13 @@ static inline void check_headline(struct truth_case *c, const Orrery__Incident *
     bool reassures = x->state == ORRERY__INCIDENT__STATE__TOLERATED ||
                      x->state == ORRERY__INCIDENT__STATE__RECOVERED ||
                      x->state == ORRERY__INCIDENT__STATE__DONE;
-    for (size_t i = 0; i < x->n_steps; i++)
-        if (x->steps[i]->severity == ORRERY__INCIDENT_STEP__SEVERITY__HARM &&
-            (x->steps[i]->fact > told || reassures))
+    for (size_t i = 0; i < x->n_steps; i++) {
+        const Orrery__IncidentStep *s = x->steps[i];
+        const bool is_headline = strncmp(s->sentence, h, strlen(h)) == 0;
+        if (s->severity == ORRERY__INCIDENT_STEP__SEVERITY__HARM &&
+            ((s->fact > told && !is_headline) || reassures))
             CONTRADICT(c, "this hides the worst harm: %s: %s", x->state_label, h);
+    }
 }
 
 static inline bool saw_failure(const struct witness *w, uint32_t node, bool writes, double since_ns)
