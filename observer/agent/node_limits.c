@@ -55,6 +55,8 @@ static uint32_t nodes_within(struct footprint f, uint64_t limit, uint64_t reserv
 bool cluster_fits_memory(const struct cluster_instance *in, uint64_t nodes, bool local_processes,
                          char *why, size_t why_size)
 {
+    if (local_processes && nodes > NODES_A_MACHINE)
+        return agent_allows_node_count(NODES_A_MACHINE + 1, why, why_size);
     if (nodes <= ALWAYS_FITS || nodes <= overridden_node_count())
         return true;
     const struct subject *subject = subject_find(in->protocol);
