@@ -10,7 +10,7 @@ terms:
 ending:
   what: >
     Kafka cannot tell a crashed worker from a slow one, so a replaced worker may come back. The producer epoch lets the
-    broker reject it. Here the epoch rises only on an abort or a takeover, but since Kafka 4.0 it rises with every transaction.
+    broker reject it. Here the epoch rises only on an abort or a takeover, but Kafka 4.0 can raise it with every transaction.
 
 groups:
   - name: broker

@@ -61,7 +61,7 @@ task:
       failed: The producer chose a partition without using its hash function.
   hints:
     - Kafka keeps records in order only within a partition. The producer chooses the partition by taking the key's hash modulo the number of partitions.
-    - Keep an “on” command waiting in its partition, and then make the key move to another partition. Not every partition count moves every key. Partitions cannot be removed, so start over if you need to start over.
+    - Keep an “on” command waiting in its partition, and then make the key move to another partition. Not every partition count moves every key. Partitions cannot be removed, so start over if you add too many.
     - Click $n$owner and choose Pause. Send “on”, set the partition count to $more, and send “off”. Then resume $n$owner.
   lesson: >-
     Adding partitions changes where many keys go, but the records that were already written stay where they are.
