@@ -13,8 +13,8 @@ const struct preset kafka_preset = {
                  "raft.election_ms_min=400", "raft.election_ms_max=800", "raft.pre_vote=false",
                  "producer.rate=1", "producer.keys=hall garage", "producer.draw=in-turn",
                  "producer.values="},
-    .stop_clients = "set producers rate=0",
-    .start_clients = "set producers rate=1",
+    .stop_clients = "set producers autostart=false",
+    .start_clients = "set producers autostart=true",
     .actions = {{ACTION_FIRST_STEP, "Kill broker n1", "", "kill n1"},
                 {ACTION_TOOLBAR, "Send a record", "producer", "do {node} send hall {n}"}},
 };
