@@ -72,6 +72,11 @@ class Simulated(Case):
             self.expect(code, pattern, f"try {workload} --nodes 2 --faults none --for 8s --rate 20 --lenient {SIMULATED}",
                         sys.executable, "-c", UNHELPFUL, types, answer)
 
+    def test_faults_do_not_hide_a_silent_node(self):
+        silent = sys.executable, "-c", UNHELPFUL, "generate", "silence"
+        self.expect(3, "no generate request to n2", "try unique-ids --rate 10 --sim --seed 1 --headless", *silent)
+        self.expect(1, "no generate request to n2", "try unique-ids --rate 10 --seeds 20 --jobs 1 --no-shrink", *silent)
+
     def test_power_undoes_what_python_did_not_sync(self):
         self.check_power(*PYTHON)
         for mode, code in {"rename": 0, "dsync": 0, "sqlite": 0, "mmap": 0, "rename-only-file": 1, "rename-only-folder": 1}.items():

@@ -98,7 +98,7 @@ class Address(unittest.TestCase):
         os.mkfifo(opened)
         browser.write_text(f'#!/bin/sh\necho "$1" >"{opened}"\n')
         browser.chmod(0o700)
-        with self.serving("run wal --sim --port 0", BROWSER=str(browser)) as urls:
+        with self.serving("sandbox heartbeat --sim --page --port 0", BROWSER=str(browser)) as urls:
             address, path = re.fullmatch(r"http://(.*?)(/.*)", opened.read_text().strip()).groups()
             target = next(urls).removeprefix(f"http://{address}")
             self.assertNotIn(re.search(r"token=(\w+)", target)[1], path)

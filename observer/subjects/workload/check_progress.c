@@ -9,6 +9,9 @@
 /* One error may be bad luck, and so may one request that was lost before a leader was elected. */
 enum { REPEATED = 3, OFTEN = 10 };
 static const uint64_t startup_ns = 5 * NS_PER_S;
+/* Most programs reply within a moment, and one that needs no leader has ample time in two seconds.
+ */
+static const uint64_t moment_ns = 100 * NS_PER_MS, ample_ns = 2 * NS_PER_S;
 
 /* The requests of one type to one node. */
 struct requests {
@@ -36,6 +39,22 @@ static bool is_answer(const struct run *r, const struct call *c)
             c->type == WORKLOAD__TYPE__FAIL && c->error_code != CODE_NOT_SUPPORTED);
 }
 
+static bool had_chance(const struct run *r, const struct call *c)
+{
+    if (call_ok(c) || !c->node_was_up)
+        return false;
+    const struct crash *crash = run_find_crash(r, c->node, c->invoke_event, c->complete_event);
+    return !crash || crash->ns > c->invoke_ns + moment_ns;
+}
+
+/* A client waits so long that a fault usually begins meanwhile, but a late fault explains nothing.
+ */
+static bool is_excused(const struct run *r, const struct call *c)
+{
+    return c->disturbed && !(serves_alone(r) && c->failure == WORKLOAD__FAILURE__TIMEOUT &&
+                             c->invoke_ns + ample_ns <= r->first_fault_ns);
+}
+
 static bool proves_failure(const struct run *r, const struct requests *q)
 {
     if (!q->latest)
@@ -61,7 +80,7 @@ static void check_node(struct run *r, uint32_t node, const struct requests by_ty
                                               run_request_type(r, f), phrase_node(r, node).text,
                                               counted(q->failed, "attempt").text),
                                 diagnose_request, q->latest);
-        else if (!answered_any || (serves_alone(r) && q->failed >= REPEATED - 1))
+        else if (!answered_any || q->failed >= (serves_alone(r) ? REPEATED : OFTEN))
             (void)property_set_verdict(r, PROPERTY_PROGRESS, VERDICT_UNKNOWN,
                                        "no %s request to %s succeeded, but faults or a short run "
                                        "may explain that; try a longer run without faults",
@@ -82,9 +101,9 @@ void check_progress_by_node(struct run *r)
         if (!c->complete_event || (c->auxiliary && c->f != F_COMMIT) || (c->final && !call_ok(c)))
             continue;
         q->answered |= is_answer(r, c);
-        q->failed += !c->node_down;
-        q->unexcused += !c->disturbed;
-        q->latest = c->disturbed ? q->latest : c;
+        q->failed += had_chance(r, c);
+        q->unexcused += !is_excused(r, c);
+        q->latest = is_excused(r, c) ? q->latest : c;
     }
     for (uint32_t node = 1; node <= r->roster.nodes; node++)
         check_node(r, node, nodes[node]);
