@@ -76,8 +76,6 @@ enum old_bug {
     BUG_HELD_DATAGRAM_ESCAPES_FAULTS = 9,
     /* lamport: A full hold-back queue dropped even a post that could be delivered at once. */
     BUG_DROPS_DELIVERABLE_POST = 10,
-    /* workload: The adapter for MIT's Raft lab delayed no goroutine at a channel operation. */
-    BUG_OMITS_CHANNEL_DELAYS = 10,
     /* isolation: A schedule such as "r1(x)w2(x)" or "T1:R(A)" was refused. */
     BUG_REFUSES_TEXTBOOK_NOTATIONS = 11,
     /* The simulator: Outside assignments, a power failure kept a program's unsynced files. */

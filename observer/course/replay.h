@@ -46,9 +46,9 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
  * series of disk requests. */
 size_t replay_find_trigger(const struct replay *r);
 void replay_free(struct replay *r);
-/* Returns false and sets `why` if the recording has a native program that another version of the
- * scheduling rules ran, because that run cannot be repeated. */
-bool replay_check_scheduling_rules(struct timeline *t, char *why, size_t why_size);
+/* Returns false and sets `why` if this release cannot repeat the recording's run, because its
+ * program ran under older scheduling rules or an older adapter. */
+bool replay_check_repeatable(struct timeline *t, char *why, size_t why_size);
 
 enum replay_launcher { REPLAY_NO_LAUNCHER, REPLAY_PYTHON, REPLAY_NODE };
 

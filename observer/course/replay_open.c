@@ -4,6 +4,8 @@
 #include "base/lines.h"
 #include "base/must.h"
 #include "base/wire.h"
+#include "check/checker.h"
+#include "check/try_traits.h"
 #include "cluster/native_launcher.h"
 #include "cluster/wrap.h"
 #include "codec/json.h"
@@ -290,9 +292,27 @@ static void note_scheduling_rules(void *ctx, uint64_t now_us, const Orrery__Prog
         *(uint32_t *)ctx = step->scheduling_rules;
 }
 
-bool replay_check_scheduling_rules(struct timeline *t, char *why, size_t why_size)
+/* The clients' lane follows those of the program. */
+static bool ran_older_adapter(struct timeline *t)
+{
+    uint32_t lane = 1;
+    while (runs_program(t, lane))
+        lane++;
+    const Orrery__Start *clients = timeline_start(t, lane);
+    return clients && clients->n_instances && clients->edition < ADAPTER_OLDEST_EDITION &&
+           try_traits(instance_setting(clients->instances[0], "workload"))->adapter;
+}
+
+bool replay_check_repeatable(struct timeline *t, char *why, size_t why_size)
 {
     uint32_t version = SCHEDULING_RULES;
+    if (ran_older_adapter(t)) {
+        (void)snprintf(why, why_size,
+                       "this recording cannot be debugged or forked, because Orrery scheduled the "
+                       "goroutines of MIT's labs differently before version 1.8.0. You can still "
+                       "open and check it. Run the test again to make a new recording");
+        return false;
+    }
     program_steps_read(t, note_scheduling_rules, &version);
     if (version == SCHEDULING_RULES)
         return true;
@@ -330,7 +350,7 @@ bool replay_open(struct replay *r, struct timeline *t, uint64_t event, char *why
         return refuse_recording("its nodes did not run your own program", why, why_size);
     if (!timeline_info(t)->simulated)
         return refuse_recording("it was made on real processes", why, why_size);
-    if (!replay_check_scheduling_rules(t, why, why_size))
+    if (!replay_check_repeatable(t, why, why_size))
         return false;
     if (!timeline_get(t, event, &e)) {
         (void)snprintf(why, why_size,

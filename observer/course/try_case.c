@@ -215,7 +215,7 @@ static void keep_warning(struct player *p)
     arena_init(&arena, ARENA_BYTES);
     for (const struct report_property *x = r->properties; x < r->properties + r->n_properties;
          x++) {
-        if (!x->warning || !x->n_events ||
+        if (!x->warning || !x->n_events || warning->breaks_figure_2 ||
             !timeline_get(session_timeline(p->session), x->events[0], &e))
             continue;
         const struct json *event =
@@ -226,6 +226,7 @@ static void keep_warning(struct player *p)
         (void)snprintf(warning->text, sizeof warning->text, "%s", x->summary);
         (void)snprintf(warning->place, sizeof warning->place, "%.*s", (int)place->text.len,
                        (const char *)place->text.base);
+        warning->breaks_figure_2 = strcmp(x->name, "figure-2") == 0;
         warning->needs_crash = json_is(json_get(event, "needs_crash"), JSON_TRUE);
     }
     arena_free(&arena);
@@ -261,7 +262,8 @@ static void player_init(struct player *p, struct try_case *c, const struct try_o
                            .extent.cited_key = TRY_NO_KEY,
                            .check = check_new_for(p->groups.groups, TRY_GROUPS)};
     check_at_the_end(c->check);
-    slow_seed_init(&p->slow, o->seed, o->nodes);
+    const bool hides_messages = strcmp(try_node_names(o), ADAPTER_CLUSTER_NODE) == 0;
+    slow_seed_init(&p->slow, o->seed, hides_messages ? 0 : o->nodes);
     try_options_print(o, &p->line);
     buf_append(&p->line, bytes_of("", 1));
     p->session_options = (struct session_options){.groups = p->groups.groups,

@@ -23,8 +23,9 @@ struct try_extent {
 /* A warning that a passing test reports, as the summary of its property, or "". */
 struct try_warning {
     char text[256];
-    char place[100];  /* The line of the user's code, such as "raft.go:12". */
-    bool needs_crash; /* Only a crash can turn the mistake into a failure. */
+    char place[100];      /* The line of the user's code, such as "raft.go:12". */
+    bool breaks_figure_2; /* Such a warning takes precedence, because it must be decided. */
+    bool needs_crash;     /* Only a crash can turn the mistake into a failure. */
 };
 
 struct try_case {

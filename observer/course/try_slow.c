@@ -89,7 +89,7 @@ void slow_seed_advance(struct slow_seed *s, nsec simulated)
                s->seed, (double)simulated / 1e9, elapsed_s);
     /* A few messages in a short time say nothing about a rate. */
     const double counted_s = (double)(simulated - s->counted_from) / 1e9;
-    if (counted_s >= 1 || (counted_s > 0 && s->messages >= FLOOD_RATE))
+    if (s->nodes > 0 && (counted_s >= 1 || (counted_s > 0 && s->messages >= FLOOD_RATE)))
         describe_messages(s, counted_s, &note);
     buf_append(&note, bytes_of("", 1));
     progress_note((const char *)note.base);

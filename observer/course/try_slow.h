@@ -23,6 +23,7 @@ struct slow_seed {
     } types[SLOW_TYPES_MAX];
 };
 
+/* If `nodes` is 0, the note says nothing about messages. */
 void slow_seed_init(struct slow_seed *s, uint64_t seed, uint32_t nodes);
 void slow_seed_observe(struct slow_seed *s, const struct entry *e);
 /* Call this as the run advances. It prints a note whenever progress_note_is_due(). */

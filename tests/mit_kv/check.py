@@ -28,6 +28,7 @@ FAILURES = [
     ("kvraft", "bug-blocks-applier", "service --scenario partitions", r"did not return during 20 s.*{notification} \(chan send\)"),
     ("kvraft", "bug-stops-compacting", "snapshots --scenario lagging", r"disk-size: n\d kept \d+ bytes of Raft state"),
     ("kvraft", "bug-forgets-log", "service --scenario crashes --faults blackout", "applied a different command at index"),
+    ("kvraft", "bug-unsaved-vote", "service --scenario staged", "were both leaders of term.*crashed, and restarted"),
     ("kvraft1", "bug-trusts-wrong-leader", "service --scenario new-leaders", "returned ErrVersion, but took effect.*ErrMaybe.*{returned}"),
     ("kvraft1", "bug-creates-no-key", "service --scenario lost-replies", r"Put\(.*, 0\) returned ErrNoKey A Put with version 0 must create"),
     ("kvraft1", "bug-sends-no-put", "service --scenario lost-replies", "ErrMaybe, but a later Get saw no newer version.*{unsent} without an RPC"),

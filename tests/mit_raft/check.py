@@ -16,7 +16,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ORRERY, PART = os.path.abspath(sys.argv[1]), sys.argv[2]
 GO_MINOR = int(re.search(r"go1\.(\d+)", subprocess.check_output(["go", "env", "GOVERSION"], text=True))[1])
-QUICK = r"passes \((pre-vote|event-loop)|one-election|never-backs-up|bounds|applies-twice|handler-sends|older edition|withholds|forgets|unsaved|wrong guess|under-lock|strict|bad input|unwritten parts|logging does|interrupts"
+QUICK = r"passes \((pre-vote|event-loop)|one-election|never-backs-up|bounds|applies-twice|handler-sends|older edition|withholds|forgets-log|unsaved-vote|proves bug-commits|no harm \(pre|wrong guess|under-lock|strict|bad input|unwritten parts|logging does|interrupts"
 CORRECT = ["", "pre-vote no-op", "event-loop late-request closes-vote", "polling logging"]
 # Each planted bug has a scenario that finds it, and a pattern of the report. {WORD} is the line with the comment WORD.
 FAILURES = [
@@ -28,6 +28,7 @@ FAILURES = [
     (2020, "bug-truncates", "log", "reordering",
      r"applied a different command at index.*e\d+ +[\d.]+ s Warning: on n\d, {truncation} shortened the log.*never delays a request by more than 27 ms"),
     (2020, "bug-forgets-log", "persistence", "crashes", "applied a different command at index.*never delays a request by more than 27 ms"),
+    (2020, "bug-resumes-applying", "persistence", "crashes", r"restarted, and continued on applyCh at index \d+ instead of 1.*state at {restore}"),
     (2025, "bug-withholds-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next"),
     (2025, "bug-applies-twice", "snapshots", "lagging", "sent index 1 on applyCh when index 2 was next"),
     (2025, "bug-handler-sends-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next.*sent at {applier}"),
@@ -36,9 +37,22 @@ FAILURES = [
 WARNINGS = [
     (2025, "bug-unsaved-vote", "election", "failover --for 7s --fault-interval 1s", r"{vote} voted for n\d, but RequestVote replied without saving"),
     (2020, "bug-truncates", "log", "reordering", r"{truncation} shortened the log from length \d+ to \d+ without a conflict"),
-    (2020, "bug-resumes-applying", "persistence", "crashes --seeds 2", r"{restore} restored a state from which applyCh continued at index \d+ instead of 1"),
     (2020, "bug-commits-old-term", "log", "reordering", r"raised commitIndex to \d+ without an entry from term"),
 ]
+TWO_LEADERS, LOST_ENTRY = "were both leaders of term", "applied a different command at index"
+# The staged scenario of the part must turn each of these bugs into a failure, and show these steps.
+PROOFS = [
+    ("bug-frees-vote", "election", f"{TWO_LEADERS}.*A heartbeat of"),
+    ("bug-unsaved-vote", "persistence", f"{TWO_LEADERS}.*crashed, and restarted.*must save currentTerm and votedFor"),
+    ("pre-vote bug-unsaved-later-vote", "persistence", f"{TWO_LEADERS}.*An older request.*crashed, and restarted"),
+    ("bug-forgets-term", "persistence", f"{TWO_LEADERS}.*crashed, and restarted"),
+    ("bug-truncates", "log", f"{LOST_ENTRY}.*The delayed request reached"),
+    ("bug-commits-old-term", "log", f"{LOST_ENTRY}.*sent its old command.*figure 8"),
+    ("no-op small-requests bug-commits-old-term", "log", f"{LOST_ENTRY}.*sent its old command.*figure 8"),
+    ("bug-unsaved-entries", "persistence", f"{LOST_ENTRY}.*Both servers crashed.*must save its log"),
+    ("bug-unsaved-command", "persistence", f"{LOST_ENTRY}.*Both servers crashed.*must save its log"),
+]
+HARMLESS = ["pre-vote no-op small-requests", "bug-clears-vote"]
 ADAPTER_WORDS = r"orrery_adapter|\bgob\b|disk|fsync|duplicates?\b|append_ok|in_reply_to|for a timer|Operations"
 
 
@@ -89,6 +103,18 @@ def finds(codes, flags, edition, bug, part, scenario, pattern):
         assert all(int(event) <= problem for event in re.findall(r"^  e(\d+)", excerpt[1], re.M)), output
 
 
+def proves(bug, part, pattern):
+    # These flags suit only the other scenarios, so they must not disturb this one.
+    output = orrery(f"try mit-raft-{part} --scenario staged --nodes 5 --faults kill -- {lay_out(2020)}", 1, variants=bug)
+    expect(pattern, output)
+    assert not re.search(ADAPTER_WORDS, output), output
+
+
+def survives_staging(variants):
+    output = orrery(f"try mit-raft-persistence --scenario staged --sim --seed 1 --headless -- {lay_out(2020)}", 0, variants=variants)
+    expect(r"figure-2: \d+ staged schedules did no harm", output)
+
+
 def a_burst_of_rpcs_is_no_failure():
     output = orrery(f"try mit-raft-log --scenario races --for 2s --faults none --sim --seed 1 --headless --json -- {lay_out(2020)}", 0, variants="burst")
     assert int(re.search(r'"all_messages":\{"sent":(\d+)', output)[1]) > 10000, output
@@ -121,17 +147,27 @@ def a_tester_that_does_not_call_make_still_rejects_a_repeated_entry():
     expect("sent index 1 on applyCh when index 2 was next", output)
 
 
-def an_older_edition_has_no_delays_at_channels():
-    raft, calls_left = lay_out(2020), {}
-    # Time advances after a fixed number of clock calls, so the handler can tell how many the adapter has used.
-    (raft / "clock.go").write_text('package raft\nimport "time"\nfunc countClockCalls() {\ncalls := 0\n'
-                                   'for began := time.Now(); time.Now().Equal(began); calls++ {}\nprintln("calls left:", calls)\n}\n')
-    edit(raft / "election.go", r"reply \*VoteReply\) \{", r"\g<0> countClockCalls()")
-    for edition, delays in ((9, False), (10, True)):
-        orrery(f"try mit-raft-log --scenario agreement --for 1s --sim --seed 1 --edition {edition} --headless --record edition.orr -- {raft}", 0)
-        assert ("delays_channels" in orrery("replay edition.orr --all --json", 0)) == delays
-        calls_left[edition] = max(map(int, re.findall(r"calls left: (\d+)", orrery("log edition.orr", 0))))
-    assert calls_left[9] > calls_left[10], calls_left
+def a_warning_about_saving_adds_crashes_to_any_part():
+    output = orrery(f"try mit-raft-election --no-shrink --jobs 1 -- {lay_out(2020)}", 1, variants="bug-unsaved-vote")
+    expect(r"Warning: on n\d, {vote} voted.*scenario staged.*both leaders.*crashed, and restarted.*does not pass mit-raft-election", output)
+    expect("both leaders", orrery(re.search(r"try mit-raft-election --scenario staged .*", output)[0], 1, variants="bug-unsaved-vote"))
+
+
+def only_a_warning_makes_an_unstaged_schedule_inconclusive():
+    raft, reason = lay_out(2020), "could not stage a rival candidate, because no two servers became candidates"
+    expect(f"{reason}.*skips that schedule", orrery(f"try mit-raft-election --scenario staged -- {raft}", 0, variants="ranked-timeouts"))
+    notebook = orrery("notebook --json", 0)
+    output = orrery(f"try mit-raft-election --jobs 1 -- {raft}", 3, variants="ranked-timeouts bug-clears-vote")
+    expect(f"Warning:.*{reason}.*cannot tell.*does not count as a pass", output)
+    assert orrery("notebook --json", 0) == notebook
+
+
+def a_recording_of_an_older_edition_is_checked_but_not_repeated():
+    raft, recording = lay_out(2025), HERE / "edition-9.orr"
+    expect("passed.*election-safety", orrery(f"check {recording}", 0))
+    for command in (f"debug {recording} e40", f"fork {recording} --at 10ms --headless"):
+        expect("cannot be debugged or forked.*before version 1.8.0", orrery(f"{command} -- {raft}", 2))
+    expect("need --edition 10 or later", orrery(f"try mit-raft-log --sim --seed 1 --edition 9 -- {raft}", 2))
 
 
 def a_warning_adds_seeds():
@@ -191,7 +227,7 @@ def logging_does_not_change_the_run():
         edit(raft / "raft.go", '"math/rand"', '"math/rand"; v2 "math/rand/v2"')
         edit(raft / "raft.go", r"rand.Intn\(20\)", "v2.IntN(10)+v2.N(10)")
     for variants in ("", "logging logs-handler"):
-        orrery(f"try mit-raft-persistence --for 4s --sim --seed 1 --headless --record log{len(logs)}.orr -- {raft}", 0, variants=variants)
+        orrery(f"try mit-raft-persistence --scenario crashes --for 4s --sim --seed 1 --headless --record log{len(logs)}.orr -- {raft}", 0, variants=variants)
         logs.append([json.loads(line) for line in orrery(f"log log{len(logs)}.orr --json", 0).splitlines()])
     quiet, loud = ([(line["at_ns"], line["text"]) for line in log if line["kind"] != "stderr"] for log in logs)
     assert len(quiet) > 30 and quiet == loud
@@ -262,14 +298,19 @@ def the_cause_is_named_if_orrery_cannot_run_a_raft():
 
 
 def cases():
-    for variants, test in zip(CORRECT, ("snapshots --scenario restarts", "persistence", "election --scenario contested", "log --scenario races")):
+    for variants, test in zip(CORRECT, ("snapshots --scenario restarts", "persistence --scenario crashes", "election --scenario contested", "log --scenario races")):
         yield f"a correct Raft passes ({variants or 'plain'})", passes, (2025, variants, f"mit-raft-{test} --sim --seed 1 --headless")
     for case in FAILURES:
         yield f"{case[1]} fails", finds, ([1], "--seeds 30", *case)
+    for case in PROOFS:
+        yield f"staging proves {case[0]}", proves, case
+    for variants in HARMLESS:
+        yield f"staging does no harm ({variants})", survives_staging, (variants,)
     for case in WARNINGS:  # These bugs can also cause a failure.
         yield f"{case[1]} draws a warning", finds, ([0, 1], "", *case)
     for test in (strict_mode_fails_and_the_failure_can_be_replayed, a_wrong_guess_gives_no_warning_and_make_gets_extra_arguments,
-                 an_older_edition_has_no_delays_at_channels, a_warning_adds_seeds,
+                 a_recording_of_an_older_edition_is_checked_but_not_repeated, a_warning_adds_seeds,
+                 a_warning_about_saving_adds_crashes_to_any_part, only_a_warning_makes_an_unstaged_schedule_inconclusive,
                  a_warning_is_explained_once, a_burst_of_rpcs_is_no_failure, start_may_take_an_integer,
                  a_shrunk_report_uses_the_terms_of_the_lab, logging_does_not_change_the_run, slow_lines_are_named,
                  each_unwritten_part_is_found_by_running_it, the_sandbox_survives_repeated_interrupts,

@@ -1,7 +1,7 @@
 package adapter
 
 // The builder inserts calls of these functions at the solution's channel operations. They do nothing
-// before edition 10, whose clients are the first to ask for them, so that older runs still repeat.
+// until the clients have configured the server.
 
 import (
 	"reflect"
@@ -28,9 +28,9 @@ type sending struct {
 }
 
 var (
-	delaysChannels bool
-	recentSends    []sending
-	sendCount      int
+	configured  bool
+	recentSends []sending
+	sendCount   int
 	// When a message from a peer last arrived, and the last arrival after which a send could be held.
 	lastHeard, lastChance time.Time
 )
@@ -82,7 +82,7 @@ func holdBack() {
 
 // BeforeChannel runs before a select statement or a receive.
 func BeforeChannel() {
-	if delaysChannels {
+	if configured {
 		delay()
 	}
 }
@@ -91,7 +91,7 @@ func BeforeChannel() {
 func Sending(line string, value any) {
 	BeforeChannel()
 	m := reflect.ValueOf(value)
-	if !delaysChannels || m.Kind() != reflect.Struct || m.Type().Name() != "ApplyMsg" {
+	if !configured || m.Kind() != reflect.Struct || m.Type().Name() != "ApplyMsg" {
 		return
 	}
 	if !calm && ledTerm < 0 && locksHeld == 0 && lastHeard != lastChance {

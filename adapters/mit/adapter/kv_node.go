@@ -131,7 +131,7 @@ func newSeat(server int, persister any) Seat {
 
 // configure follows each start of the node, and only this request tells whether to take snapshots.
 func configure(r request) {
-	settings, currentPart, delaysChannels, undelayed = &r, r.Part, true, r.NoDelays
+	settings, currentPart, configured, undelayed = &r, r.Part, true, r.NoDelays
 	if r.Test == speedTest || r.Test == progressTest { // The adapter's own pauses must not make a solution slow.
 		spinPause, hastePause = time.Millisecond, time.Millisecond
 	}
@@ -243,6 +243,8 @@ func RunService(description Lab, functions Service) {
 			refuse("The adapter cannot read a message (%v). Use 'orrery try mit-kv'.", err)
 		}
 		switch m.Body.client = m.Src; {
+		case m.Body.Self == clusterNode:
+			runCluster(input, message{m.Src, m.Body.body})
 		case m.Body.Type == "init":
 			greeting = m.Body
 			loadDisk(m.Body.body)

@@ -116,7 +116,7 @@ func CallByName(own int, server, method string, args, reply any) bool {
 func CallService(address int, method string, args, reply any) bool {
 	node, replica := address%perReplica, address%perCaller/perReplica
 	isRaft := strings.HasPrefix(method, "Raft.")
-	if isRaft && me != clerksNode() {
+	if isRaft && me != clerksNode() || staging {
 		return Call(address, method, args, reply)
 	}
 	growStack(0)

@@ -6,7 +6,6 @@ package adapter
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"math/rand"
@@ -79,6 +78,9 @@ func init() {
 
 // refuse ends the test without blaming the solution.
 func refuse(format string, args ...any) {
+	if staging {
+		abandonStaging(fmt.Sprintf(format, args...))
+	}
 	fmt.Fprintf(&stdout, "%s\n", toJSON(object{"unsupported": "mit-raft: " + fmt.Sprintf(format, args...)}))
 	os.Exit(2)
 }
@@ -158,6 +160,8 @@ func Run(description Lab) {
 			refuse("The adapter cannot read a message (%v). Use 'orrery try mit-raft'.", err)
 		}
 		switch {
+		case m.Body.Self == clusterNode:
+			runCluster(input, m)
 		case m.Body.Type == "init":
 			greeting = m
 			loadDisk(m.Body)
@@ -168,9 +172,7 @@ func Run(description Lab) {
 		case m.Src == "disk":
 			receiveFromDisk(m.Body)
 		default:
-			// Another field in a body could change older runs. Before Go 1.24, the caches of
-			// encoding/json draw from the runtime's random generator as they grow.
-			delaysChannels = delaysChannels || bytes.Contains(line, []byte(`"delays_channels":true`))
+			configured = configured || m.Body.Type == "configure"
 			go serveClient(m)
 		}
 	}
@@ -214,13 +216,14 @@ func newApplyChannel() reflect.Value {
 	return reflect.MakeChan(reflect.ChanOf(reflect.BothDir, reflect.TypeOf(lab.Make).In(3).Elem()), 0)
 }
 
-// makeServer calls Make, and returns its result with the Start method.
-func makeServer(number, servers int, persister any, applyCh reflect.Value) (raftServer, reflect.Value) {
+// makeServer calls Make, and returns its result with the Start method. The server reaches its peers at
+// consecutive addresses.
+func makeServer(number, servers, firstAddress int, persister any, applyCh reflect.Value) (raftServer, reflect.Value) {
 	makeRaft := reflect.ValueOf(lab.Make)
 	peers := reflect.MakeSlice(makeRaft.Type().In(0), servers, servers)
 	for i := 0; i < servers; i++ {
 		end := reflect.New(peers.Type().Elem().Elem())
-		end.Elem().FieldByName("OrreryPeer").SetInt(int64(i))
+		end.Elem().FieldByName("OrreryPeer").SetInt(int64(firstAddress + i))
 		peers.Index(i).Set(end)
 	}
 	arguments := []reflect.Value{peers, reflect.ValueOf(number), reflect.ValueOf(persister), applyCh}
@@ -245,7 +248,7 @@ func startServer(records []record, greeting message) {
 	applyCh := newApplyChannel()
 	go readApplyChannel(applyCh)
 	answer(greeting, object{})
-	mustReturn("Make", func() { raft, startMethod = makeServer(me, len(names), persister, applyCh) })
+	mustReturn("Make", func() { raft, startMethod = makeServer(me, len(names), 0, persister, applyCh) })
 	guessVariables()
 	close(started)
 	pollState()

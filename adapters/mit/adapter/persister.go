@@ -86,7 +86,12 @@ func restorePersister(records []record) {
 	}
 	saved, restoring = records[len(records)-1], true
 	currentPart, justRestarted = saved.Part, true
-	state, snapshot := append([]byte(nil), saved.State...), append([]byte(nil), saved.Snapshot...)
+	fillPersister(persister, saved)
+	restoring = false
+}
+
+func fillPersister(persister any, contents record) {
+	state, snapshot := append([]byte(nil), contents.State...), append([]byte(nil), contents.Snapshot...)
 	switch p := persister.(type) {
 	case interface{ Save(state, snapshot []byte) }:
 		p.Save(state, snapshot)
@@ -97,5 +102,4 @@ func restorePersister(records []record) {
 	default:
 		refuse("The type %v has none of the lab's methods for saving.", reflect.TypeOf(p))
 	}
-	restoring = false
 }

@@ -108,6 +108,9 @@ func Call(peer int, method string, args, reply any) bool {
 	if trial != nil {
 		return trial.call(peer, name, args, reply)
 	}
+	if staging {
+		return callInCluster(peer, name, args, reply)
+	}
 	noteActivity(name)
 	id, replies := newID(), make(chan []byte, 1)
 	if peer == me { // The simulator's nodes have no link to themselves.
@@ -131,7 +134,7 @@ func Call(peer int, method string, args, reply any) bool {
 // receiveFromPeer drops duplicates, because the lab's network makes none.
 func receiveFromPeer(m message) {
 	key := requestKey{m.Src, m.Body.MsgID}
-	if delaysChannels { // The launcher counts clock calls, so an older edition must not make this one.
+	if configured {
 		lastHeard = time.Now()
 	}
 	if replies := pending[m.Body.InReplyTo]; replies != nil {

@@ -1,7 +1,7 @@
 package adapter
 
-// The service reads the apply channel. It is never stricter than the tester of the solution's
-// edition, and its snapshots have the tester's format, because some solutions look into them.
+// The service reads the apply channel. Like the tester of the solution's edition, it may accept a
+// repeated entry. Its snapshots have the tester's format, because some solutions look into them.
 
 import (
 	"bytes"
@@ -10,10 +10,7 @@ import (
 	"reflect"
 )
 
-const (
-	snapshotInterval = 10
-	longestLog       = 1 << 16 // No test submits this many commands.
-)
+const snapshotInterval = 10
 
 var (
 	commands      = []any{nil} // The applied commands by index. The first entry has index 1.
@@ -81,18 +78,19 @@ func describeCommand(command any) any {
 	return nil
 }
 
-// resumeAt accepts a server that has saved lastApplied. Most editions of the tester do so too,
-// because they remember the applied commands across a restart.
-func resumeAt(index int) {
-	warn(site{line: lab.Restore}, fmt.Sprintf("restored a state from which applyCh continued at index %d instead of %d", index, len(commands)),
-		"The service loses its state in a crash, so lastApplied is volatile, and the committed entries must be applied again.")
-	commands = append(commands, make([]any, index-len(commands))...)
+func describeRestore() string {
+	if lab.Restore == "" {
+		return ""
+	}
+	return " The server restored its state at " + lab.Restore + "."
 }
 
 func applyCommand(index int, command any) {
 	mayRepeat := currentPart != compaction || !lab.RejectsRepeats
-	if justRestarted && mayRepeat && len(commands) < index && index < longestLog {
-		resumeAt(index)
+	if justRestarted && len(commands) < index {
+		violate(object{"summary": fmt.Sprintf("restarted, and continued on applyCh at index %d instead of %d", index, len(commands)),
+			"details": "The service lost its state in the crash, so it now lacks committed commands. Raft must apply them " +
+				"again, so lastApplied is volatile." + describeRestore()})
 	}
 	justRestarted = justRestarted && index < len(commands)
 	expected := lastApplied() + 1
@@ -122,12 +120,16 @@ func applyCommand(index int, command any) {
 	}
 }
 
-func readApplyChannel(applyCh reflect.Value) {
+func requireApplyFields(applyCh reflect.Value) {
 	for _, name := range []string{"CommandValid", "Command", "CommandIndex"} {
 		if _, found := applyCh.Type().Elem().FieldByName(name); !found {
 			refuse("ApplyMsg has no field %s, which the lab's tester reads.", name)
 		}
 	}
+}
+
+func readApplyChannel(applyCh reflect.Value) {
+	requireApplyFields(applyCh)
 	for {
 		delay()
 		m, open := applyCh.Recv()

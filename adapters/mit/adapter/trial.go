@@ -86,7 +86,7 @@ func (t *trialRun) readApplyChannel(server int, applyCh reflect.Value) {
 func (t *trialRun) runServer(number int) {
 	applyCh := newApplyChannel()
 	go t.readApplyChannel(number, applyCh)
-	server, start := makeServer(number, trialServers, lab.NewPersister(), applyCh)
+	server, start := makeServer(number, trialServers, 0, lab.NewPersister(), applyCh)
 	t.servers[number] = server
 	if _, ok := server.(snapshotter); !ok {
 		t.parts = snapshotPart

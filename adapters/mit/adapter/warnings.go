@@ -1,7 +1,8 @@
 package adapter
 
 // The adapter compares the guessed variables with the rules of figure 2 whenever the solution holds
-// no lock. The result is only ever a warning, which names the line that made the change.
+// no lock. The result is only ever a warning, which names the line that made the change. The staged
+// schedules decide whether the change does harm.
 
 import (
 	"fmt"
@@ -94,7 +95,6 @@ func checkVote(now variables) {
 	if now.vote == observed.vote {
 		return
 	}
-	const rule = "A server votes for at most one candidate per term, so it may reset votedFor only when currentTerm rises."
 	requested := voteHandlersFor[now.vote] > 0
 	if requested || isServer(now.vote) && now.vote != me && handlersFor[now.vote] == 0 {
 		voteGuess.test(requested)
@@ -105,7 +105,7 @@ func checkVote(now variables) {
 		if requested {
 			change = fmt.Sprintf("changed the vote from %s to %s", names[observed.vote], names[now.vote])
 		}
-		warn(voteLine, fmt.Sprintf("%s within term %d", change, now.term), rule, &termGuess, &voteGuess)
+		warn(voteLine, fmt.Sprintf("%s within term %d", change, now.term), voteRule, &termGuess, &voteGuess)
 	}
 	votedTerm = unknown
 	if requested || now.vote == me && now.term != observed.term {
@@ -127,9 +127,7 @@ func checkTruncation(now variables, log []entry) {
 		}
 	}
 	warn(truncationLine, fmt.Sprintf("shortened the log from length %d to %d without a conflict", had, kept),
-		"A follower may delete entries only if they conflict with the leader's. A request that arrives late "+
-			"must not remove entries that a newer request has added. The course's tester seldom delays "+
-			"requests, so it may not notice this.", &termGuess, &logGuess)
+		truncationRule, &termGuess, &logGuess)
 }
 
 func checkCommit(now variables) {
@@ -142,8 +140,7 @@ func checkCommit(now variables) {
 		}
 	}
 	warn(commitLine, fmt.Sprintf("raised commitIndex to %d without an entry from term %d", now.commit, now.term),
-		"A leader may commit by counting replicas only for an entry of its own term (see figure 8).",
-		&termGuess, &logGuess, &commitGuess)
+		commitRule, &termGuess, &logGuess, &commitGuess)
 }
 
 func observe() {

@@ -83,3 +83,10 @@ scenarios:
     concurrency: "1"
     faults: [none]
     settings: [lab_part=replication, lab_test=speed, rate=0, strict=false]
+  - name: staged
+    summary: Orrery stages the schedules that exploit a broken rule of Raft.
+    workload: mit-raft
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=replication, lab_staging=with_crashes, rate=0]

@@ -38,3 +38,10 @@ scenarios:
     concurrency: "1"
     faults: [none]
     settings: [lab_part=replication, lab_shards=true, timeout_ms=30000, lab_test=move_progress, rate=0, strict=false]
+  - name: staged
+    summary: Orrery stages the schedules that exploit a broken rule of Raft.
+    workload: mit-raft
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=replication, lab_staging=with_crashes, rate=0]

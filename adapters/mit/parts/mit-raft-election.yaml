@@ -28,3 +28,9 @@ scenarios:
     faults: [aimed-partition, late]
     fault_delay: 1500ms
     settings: [lab_part=elections, strict=false]
+  - name: staged
+    summary: A rival candidate asks for a vote that a server has already cast.
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=elections, lab_staging=without_crashes, rate=0]

@@ -52,3 +52,9 @@ scenarios:
     faults: [aimed-partition]
     fault_delay: 1500ms
     settings: [lab_part=replication, strict=false]
+  - name: staged
+    summary: Orrery stages a rival candidate, a late request and figure 8.
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=replication, lab_staging=without_crashes, rate=0]

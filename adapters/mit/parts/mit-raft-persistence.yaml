@@ -14,3 +14,9 @@ scenarios:
     faults: [aimed-partition, aimed-power]
     fault_delay: 1500ms
     settings: [lab_part=replication, strict=false]
+  - name: staged
+    summary: Orrery also stages crashes right after a vote and right after a commit.
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=replication, lab_staging=with_crashes, rate=0]

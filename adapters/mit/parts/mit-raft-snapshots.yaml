@@ -41,3 +41,9 @@ scenarios:
     fault_delay: 1500ms
     fault_interval: 1500ms
     settings: [lab_part=compaction, strict=false]
+  - name: staged
+    summary: Orrery stages the schedules that exploit a broken rule of Raft.
+    seeds: 1
+    nodes: 1
+    recovery: 1ms
+    settings: [lab_part=replication, lab_staging=with_crashes, rate=0]

@@ -28,6 +28,7 @@ var (
 	// The tester's check that CommandIndex is the next index.
 	nextIndexCheck = regexp.MustCompile(`CommandIndex != [\w.\[\]]*lastApplied[\w\[\]]* ?\+ ?1`)
 	raftMethod     = regexp.MustCompile(`(?m)^func \(\w* ?\*?Raft\)`)
+	plainMake      = regexp.MustCompile(`^\[\][^,]+,int,\*[\w.]*Persister,chan[^,]+(,(u?int\d*|string|bool))*$`)
 	positions      = token.NewFileSet()
 )
 
@@ -247,6 +248,23 @@ func (s *solution) findMake() {
 			}
 		}
 	}
+}
+
+// findRaftOfService returns the file with Raft's Make, and its number of parameters beyond the lab's.
+// The staged schedules pass zero values for those, so it returns nil unless they have plain types.
+func (s *solution) findRaftOfService() (file *sourceFile, extra int) {
+	for _, f := range s.files {
+		if function := f.function("Make"); function != nil && function.Recv == nil {
+			var signature []string
+			for _, parameter := range parameterTypes(function) {
+				signature = append(signature, types.ExprString(parameter))
+			}
+			if plainMake.MatchString(strings.Join(signature, ",")) {
+				return f, len(signature) - makeParameters
+			}
+		}
+	}
+	return nil, 0
 }
 
 // findExtraArguments copies the constants that the solution's tester passes for parameters beyond the

@@ -55,7 +55,7 @@ func list[T any](values ...T) (all []any) {
 
 func main() {
 	service.HasSpeedTest = %t
-	adapter.RunService(adapter.Lab{Module: %q, NewPersister: func() any { return persister.MakePersister() }}, service)
+	adapter.RunService(adapter.Lab{Module: %q, NewPersister: func() any { return persister.MakePersister() }, %s}, service)
 }
 %s`
 
@@ -261,6 +261,11 @@ func (s *solution) serviceMain() string {
 		glue = shardkv
 		imports += fmt.Sprintf("\tcontroller %q\n", s.importPath(s.controllerFolder()))
 	}
+	raftFields := ""
+	if f, extra := s.findRaftOfService(); f != nil {
+		imports += fmt.Sprintf("\traft %q\n", s.importPath(filepath.Dir(f.path)))
+		raftFields = fmt.Sprintf("Make: raft.Make, Extra: make([]any, %d)", extra)
+	}
 	return fmt.Sprintf(serviceTemplate, s.adapterPath(), s.packageOf("ClientEnd", ""), s.packageOf("MakePersister", ""),
-		s.importPath(s.raftFolder), imports, s.hasSpeedTest(), s.module+"/", glue)
+		s.importPath(s.raftFolder), imports, s.hasSpeedTest(), s.module+"/", raftFields, glue)
 }

@@ -1,9 +1,8 @@
 /* The mit-raft workload drives the adapter in adapters/mit. Each request makes the adapter
  * call a method of the lab's interface. In the end, the clients keep asking every server whether it
- * has applied a new command, for as long as the lab's handout allows. */
+ * has applied a new command, for as long as the lab's handout allows. In a staged test, the same
+ * request starts the schedules and asks whether they have ended. */
 #include "clients.h"
-
-#include "core/old_bugs.h"
 
 enum { FIRST_COMMAND = 101, AGREEMENT_MS = 10000, POLL_MS = 250 };
 
@@ -23,12 +22,19 @@ static const struct rpc start = {
     .fields = {{"index", &shape_integer}, {"term", &shape_integer}, {"leader", &boolean}}};
 static const struct rpc agree = {
     .type = "agree", .fields = {{"done", &boolean}}, .auxiliary = true, .delay_ms = POLL_MS};
+static const struct rpc agree_after_staging = {
+    .type = "agree",
+    .fields = {{"done", &boolean}, {"played", &shape_integer}, {"unstaged", &shape_any}},
+    .auxiliary = true,
+    .delay_ms = POLL_MS};
 
 static const struct rpc *setup_request(struct clients *c, struct buf *fields)
 {
     buf_printf(fields, ",\"part\":%d", (int)c->settings.lab_part);
-    if (!replays_bug(c->edition, BUG_OMITS_CHANNEL_DELAYS))
-        buf_printf(fields, ",\"delays_channels\":true");
+    /* The adapter ignores this field, but a fork must repeat the messages of its recording. */
+    buf_printf(fields, ",\"delays_channels\":true");
+    if (c->settings.lab_staging == WORKLOAD__LAB_STAGING__WITH_CRASHES)
+        buf_printf(fields, ",\"crashes\":true");
     return &configure;
 }
 
@@ -49,7 +55,8 @@ static const struct rpc *final_request(struct clients *c, struct worker *w, stru
     if (w->final_requests > 0 || w->number >= c->roster.nodes)
         return NULL;
     w->node = w->number + 1;
-    return &agree;
+    return c->settings.lab_staging == WORKLOAD__LAB_STAGING__UNSTAGED ? &agree
+                                                                      : &agree_after_staging;
 }
 
 static const struct rpc *repeat_until_agreed(struct clients *c, struct worker *w,
@@ -61,6 +68,9 @@ static const struct rpc *repeat_until_agreed(struct clients *c, struct worker *w
     (void)type;
     (void)request;
     (void)fields;
+    /* The adapter limits the time of each schedule itself. */
+    if (rpc == &agree_after_staging)
+        return json_is(json_get(reply, "done"), JSON_FALSE) ? rpc : NULL;
     bool waits = rpc == &agree && !json_is(json_get(reply, "done"), JSON_TRUE);
     return waits && c->now <= c->phase_began + (AGREEMENT_MS + POLL_MS) * NSEC_PER_MS ? rpc : NULL;
 }

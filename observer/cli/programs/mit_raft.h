@@ -11,6 +11,14 @@
  * Returns EXIT_DONE if there is at least one. Otherwise, it prints the reason and returns the exit
  * code. */
 int mit_raft_open(struct assignments *parts, const char *name, const char *const *program);
+/* A part ends with a scenario in which the adapter stages schedules that exploit broken rules. */
+bool mit_raft_is_staged(const struct try_options *o);
+/* Undoes the flags that choose nodes and faults, because a staged schedule has its own. */
+void mit_raft_keep_staging(struct try_options *o);
+void mit_raft_note_suspicion(const struct try_warning *warning);
+/* Adds crashes to a staged scenario if only a crash can prove an earlier warning right. */
+void mit_raft_stage_suspicions(struct try_options *o);
+bool mit_raft_suspects_broken_rule(void);
 /* Returns false if an earlier warning has named the same line of the solution. */
 bool mit_raft_remember_warning(const struct try_warning *warning);
 /* Returns how many seeds to add to a test that has passed with a warning. */

@@ -362,6 +362,7 @@ static void echo_first_seed(const struct campaign *c)
 static void report_warning(const struct campaign *c)
 {
     const struct try_options o = options_for_seed(c, c->tally.warned);
+    mit_raft_note_suspicion(&c->tally.warning);
     if (o.json) {
         buf_printf(c->json, "\"warning\":{\"seed\":%" PRIu64 ",\"sentence\":", o.seed);
         text_json(bytes_str(c->tally.warning.text), c->json);
@@ -396,6 +397,39 @@ static void pursue_warning(struct campaign *c)
     c->tally = t;
 }
 
+/* A schedule that could not be staged leaves a warning undecided. Without a warning, the random
+ * scenarios have found nothing that it would have to decide. */
+static int report_unstaged(const struct campaign *c)
+{
+    const struct try_options o = options_for_seed(c, c->tally.first_inconclusive);
+    const char *reason = NULL;
+    struct try_case result;
+    try_case_run(&result, &o, c->workers->programs, &(struct try_case_options){0});
+    const struct report *r = check_report(result.check);
+    for (size_t i = 0; r && i < r->n_properties; i++)
+        if (r->properties[i].verdict == VERDICT_UNKNOWN && r->properties[i].n_events > 0)
+            reason = r->properties[i].summary;
+    if (!reason) {
+        try_case_free(&result);
+        return report_limit(c, o.seed, "The staged schedules did not come to an end.");
+    }
+    const enum verdict verdict = mit_raft_suspects_broken_rule() ? VERDICT_UNKNOWN : VERDICT_PROVEN;
+    if (o.json) {
+        put_json_start(c);
+        buf_printf(c->json, "\"verdict\":\"%s\",\"unstaged\":", verdict_name(verdict));
+        text_json(bytes_str(reason), c->json);
+    } else {
+        wrap_printf(
+            "%s. %s\n", reason,
+            verdict == VERDICT_UNKNOWN
+                ? "Orrery therefore cannot tell whether the mistake in the warning does harm."
+                : "No scenario suggested a broken rule of Raft, so Orrery skips that schedule.");
+        try_report_print_repeat("To repeat the attempt, run:", &o);
+    }
+    try_case_free(&result);
+    return try_exit_code(verdict);
+}
+
 static int report_no_failure(const struct campaign *c)
 {
     const struct try_tally *t = &c->tally;
@@ -405,6 +439,8 @@ static int report_no_failure(const struct campaign *c)
         echo_first_seed(c);
     if (t->warned)
         report_warning(c);
+    if (!enough && mit_raft_is_staged(&c->options))
+        return report_unstaged(c);
     enum verdict verdict = enough ? VERDICT_PROVEN : VERDICT_UNKNOWN;
     if (c->options.json) {
         put_json_start(c);
@@ -486,6 +522,7 @@ int try_seeds_run(struct try_workers *workers, const struct try_options *options
     struct try_case result = {0};
     c.options.seed = options->seed ? options->seed : 1;
     c.options.scheduling_rules = workers->scheduling_rules;
+    mit_raft_stage_suspicions(&c.options);
     latest_test_remember("");
     if (!notes_would_spoil_json(options))
         progress_allow_notes();

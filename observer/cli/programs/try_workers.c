@@ -211,7 +211,10 @@ static uint64_t lowest_seed(uint64_t known, uint64_t seed)
 
 static void count_result(const struct finished *f, struct try_tally *t)
 {
-    if (*f->warning.text && lowest_seed(t->warned, f->seed) == f->seed) {
+    const bool comes_first = f->warning.breaks_figure_2 == t->warning.breaks_figure_2
+                                 ? lowest_seed(t->warned, f->seed) == f->seed
+                                 : f->warning.breaks_figure_2;
+    if (*f->warning.text && comes_first) {
         t->warned = f->seed;
         t->warning = f->warning;
     }

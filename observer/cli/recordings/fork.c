@@ -226,7 +226,7 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
     struct timeline *t = timeline_open(path, why, sizeof why);
     if (t && timeline_damage(t))
         cli_fail(0, "%s", timeline_damage(t));
-    const bool repeatable = !t || replay_check_scheduling_rules(t, why, sizeof why);
+    const bool repeatable = !t || replay_check_repeatable(t, why, sizeof why);
     timeline_free(t);
     if (!repeatable)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);

@@ -88,7 +88,7 @@ func (rf *Raft) RequestVote(args *VoteArgs, reply *VoteReply) {
 		if reply.Granted {
 			rf.VotedFor = args.Candidate // vote
 			rf.resetTimer()
-			if !has("bug-unsaved-vote") {
+			if !has("bug-unsaved-vote") && (isNewTerm || !has("bug-unsaved-later-vote")) {
 				rf.persist()
 			}
 		}

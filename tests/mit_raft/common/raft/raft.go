@@ -67,6 +67,9 @@ func newRaft(peers []peer, me int, persister *Persister, applyCh chan ApplyMsg) 
 	if has("bug-forgets-log") {
 		rf.Log = rf.Log[:1]
 	}
+	if has("bug-forgets-term") {
+		rf.CurrentTerm = rf.termAt(rf.lastIndex())
+	}
 	rf.loadSnapshot()
 	rf.commitIndex, rf.lastApplied = rf.Base, rf.Base
 	if has("bug-resumes-applying") {
@@ -114,6 +117,9 @@ func (rf *Raft) termAt(index int) int { return rf.Log[index-rf.Base].Term }
 
 func (rf *Raft) resetTimer() {
 	rf.deadline = time.Now().Add(time.Duration(300+rand.Intn(300)) * time.Millisecond)
+	if has("ranked-timeouts") { // No two servers ever campaign in the same term.
+		rf.deadline = time.Now().Add(time.Duration(300+1000*rf.me) * time.Millisecond)
+	}
 }
 
 func (rf *Raft) observeTerm(term int) {
@@ -133,7 +139,9 @@ func (rf *Raft) Start(command interface{}) (index, term int, leads bool) {
 	rf.exclusively(func() {
 		if index, term, leads = rf.lastIndex()+1, rf.CurrentTerm, rf.leads; leads {
 			rf.Log = append(rf.Log, Entry{term, command})
-			rf.persist()
+			if !has("bug-unsaved-command") {
+				rf.persist()
+			}
 			rf.broadcast()
 			if number, _ := command.(int); has("burst") && number >= firstFinalCommand {
 				for sender := 0; sender < 40; sender++ {

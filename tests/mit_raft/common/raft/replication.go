@@ -28,6 +28,9 @@ func (rf *Raft) broadcast() {
 		} else {
 			args.Entries = append(args.Entries, rf.Log[args.PrevIndex-rf.Base+1:]...)
 		}
+		if has("small-requests") && len(args.Entries) > 20 {
+			args.Entries = args.Entries[:20]
+		}
 		args.PrevTerm = rf.termAt(args.PrevIndex)
 		go rf.replicate(i, args)
 	}
@@ -87,7 +90,7 @@ func (rf *Raft) AppendEntries(args *AppendArgs, reply *AppendReply) {
 		}
 		rf.heard = time.Now()
 		rf.resetTimer()
-		if has("bug-clears-vote") {
+		if has("bug-clears-vote") || has("bug-frees-vote") {
 			rf.VotedFor = nobody // cleared vote
 		}
 		if has("closes-vote") {
@@ -130,7 +133,9 @@ func (rf *Raft) appendEntries(args *AppendArgs) {
 	if has("bug-truncates") && end >= rf.commitIndex {
 		rf.Log = rf.Log[:end-rf.Base+1] // truncation
 	}
-	rf.persist()
+	if !has("bug-unsaved-entries") {
+		rf.persist()
+	}
 	if args.Commit < end {
 		end = args.Commit
 	}
