@@ -156,10 +156,10 @@ def a_warning_about_saving_adds_crashes_to_any_part():
 def only_a_warning_makes_an_unstaged_schedule_inconclusive():
     raft, reason = lay_out(2020), "could not stage a rival candidate, because no two servers became candidates"
     expect(f"{reason}.*skips that schedule", orrery(f"try mit-raft-election --scenario staged -- {raft}", 0, variants="ranked-timeouts"))
-    notebook = orrery("notebook --json", 0)
+    notebook = orrery("notebook", 0)
     output = orrery(f"try mit-raft-election --jobs 1 -- {raft}", 3, variants="ranked-timeouts bug-clears-vote")
     expect(f"Warning:.*{reason}.*cannot tell.*does not count as a pass", output)
-    assert orrery("notebook --json", 0) == notebook
+    assert orrery("notebook", 0) == notebook
 
 
 def a_recording_of_an_older_edition_is_checked_but_not_repeated():

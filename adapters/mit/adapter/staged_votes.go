@@ -14,6 +14,11 @@ const (
 	electionLimit = 5 * time.Second
 )
 
+var (
+	errOvertaken = errors.New("a new election began before the candidates' requests had arrived")
+	errNoVote    = errors.New("a candidate did not become the leader after its request had reached a voter")
+)
+
 // A rivalry says what happens around the first vote.
 type rivalry struct {
 	asksRival bool // The first candidate asks the second one before it asks the voter.
@@ -78,7 +83,9 @@ func (r rivalry) play(c *cluster) error {
 	}
 	term := winner.term
 	c.step("%v and %v became candidates in term %d, and their requests were delayed.", winner, rival, term)
-	if err := r.electWinner(c, winner, rival, voter); err != nil {
+	if err := r.electWinner(c, winner, rival, voter); r.informed && errors.Is(err, errNoVote) {
+		return nil // A server that votes only on entering a term has no later vote to save.
+	} else if err != nil {
 		return err
 	}
 	requests := []*stagedCall{c.findHeld(rival, voter, term, false), c.findHeld(rival, winner, term, false)}
@@ -92,7 +99,7 @@ func (r rivalry) play(c *cluster) error {
 		c.pause(timeout)
 	}
 	if rival.term != term || voter.term > term {
-		return errors.New("a new election began before the second candidate's request could arrive")
+		return errOvertaken
 	}
 	c.step("The requests of %v reached %v and %v.", rival, voter, winner)
 	if !c.release(requests[0]) {
@@ -118,8 +125,11 @@ func (r rivalry) electWinner(c *cluster, winner, rival, voter *replica) error {
 	if !leads() && c.release(c.findHeld(winner, voter, term, false)) {
 		c.step("The request of %v reached %v.", winner, voter)
 	}
+	if winner.term != term {
+		return errOvertaken
+	}
 	if !c.await(reactionTime, leads) {
-		return errors.New("a candidate did not become the leader after its request had reached a voter")
+		return errNoVote
 	}
 	c.step("%v became the leader.", winner)
 	if r.heartbeat {
