@@ -9,7 +9,6 @@ import sys
 from pathlib import Path
 
 mode, path = [*sys.argv[1:], "counter"][:2]
-sockets = []
 
 
 def sync(name):
@@ -58,12 +57,9 @@ def count_names(node):
 
 
 def use_socket(node):
-    sockets.append(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
-    if len(sockets) == 1:
-        sockets[0].bind(f"{path}-{node}")
-    elif node != "n1":
-        sockets[-1].sendto(b"hello", socket.MSG_DONTWAIT, f"{path}-n1")
-    return len(sockets)
+    if node != "n1":
+        datagrams.sendto(b"hello", socket.MSG_DONTWAIT, f"{path}-n1")
+    return os.urandom(8).hex()
 
 
 def write_logs(node):
@@ -82,6 +78,9 @@ for line in sys.stdin:
     message = json.loads(line)
     node, body = message["dest"], message["body"]
     reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"]}
+    if body["type"] == "init" and mode == "socket":
+        datagrams = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+        datagrams.bind(f"{path}-{node}")
     if body["type"] == "generate":
         reply["id"] = [node, count.get(mode, count_in_file)(node)]
     print(json.dumps({"src": node, "dest": message["src"], "body": reply}), flush=True)

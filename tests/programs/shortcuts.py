@@ -144,8 +144,9 @@ class Go(Case):
 
 class Real(Case):
     def test_power(self):
-        self.expect(1, "undid any unsynced changes", f"{POWER} {REAL}", *PYTHON, "never")
-        self.expect(0, "", f"{POWER} {REAL}", *PYTHON, "fsync")
+        line = f"{POWER} {REAL}".replace("500ms --for 3s", "2s --for 8s")  # A restart takes real time.
+        self.expect(1, "undid any unsynced changes", line, *PYTHON, "never")
+        self.expect(0, "", line, *PYTHON, "fsync")
 
     def test_channels(self):
         for mode, path, pattern in ("never", "../counter", "read the shared file"), ("socket", self.shared, "used a socket to reach"):
