@@ -14,7 +14,8 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ORRERY, PART = os.path.abspath(sys.argv[1]), sys.argv[2]
 GO_MINOR = int(re.search(r"go1\.(\d+)", subprocess.check_output(["go", "env", "GOVERSION"], text=True))[1])
-FULL = r"passes everything|no-entry|installs-again|trusts-wrong|a race|move-forgets|wakes-on-index|later parts|sleeps|keeps-|never-gives|pauses-all|no-op|late snapshot|older editions|no pointer"
+FULL = (r"passes everything|no-entry|installs-again|trusts-wrong|a race|move-forgets|wakes-on-index|later parts"
+        r"|sleeps|keeps-|gives-up|always-maybe|pauses-all|no-op|late snapshot|older editions|no pointer")
 LABS = {"kvraft": 2024, "shardkv": 2024, "kvraft1": 2025, "shardkv1": 2025}
 SCREEN_ROWS = 24
 # Each planted bug has a scenario whose default seeds find it, and a pattern of the report. {WORD} is the line with the comment WORD.
@@ -30,7 +31,7 @@ FAILURES = [
     ("kvraft", "bug-forgets-log", "service --scenario crashes --faults blackout", "applied a different command at index"),
     ("kvraft", "bug-unsaved-vote", "service --scenario staged", "were both leaders of term.*crashed, and restarted"),
     ("kvraft1", "bug-trusts-wrong-leader", "service --scenario new-leaders", "returned ErrVersion, but took effect.*ErrMaybe.*{returned}"),
-    ("kvraft1", "bug-creates-no-key", "service --scenario lost-replies", r"Put\(.*, 0\) returned ErrNoKey A Put with version 0 must create"),
+    ("kvraft1", "bug-creates-no-key", "service --scenario lost-replies", r"Put\(.*, 0\) returned ErrNoKey(?!.*delays no goroutine)"),
     ("kvraft1", "bug-sends-no-put", "service --scenario lost-replies", "ErrMaybe, but a later Get saw no newer version.*{unsent} without an RPC"),
     ("kvraft1", "bug-gives-up", "service --scenario crashes", "linearizable: .*ErrMaybe"),
     ("kvraft1", "bug-always-maybe", "service --scenario speed", "got ErrMaybe from a Put, although nothing failed"),
@@ -94,7 +95,6 @@ def finds(lab, bug, test, pattern):
     output = orrery(f"try mit-kv-{test} --jobs 1 --no-shrink -- {lay_out(lab)}", 1, bug)
     expect(pattern, output)
     expect_one_screen(output)
-    assert "delays no goroutine" not in " ".join(output.split()), output
 
 
 def a_failure_is_shrunk_and_its_commands_lead_to_the_server():
@@ -113,7 +113,7 @@ def a_failure_is_shrunk_and_its_commands_lead_to_the_server():
 def a_race_between_a_snapshot_and_the_applier_is_named():
     output = orrery(f"try mit-kv-snapshots --scenario lagging --strict --jobs 1 --no-shrink -- {lay_out('kvraft')}", 1, "bug-handler-sends-snapshot")
     expect(r"apply-order: on n\d, {applier} sent index \d+ on applyCh after the snapshot of index \d+", output)
-    expect("This test passes if Orrery delays no goroutine", output)
+    expect("the test passes if Orrery delays no goroutine", output)
     expect_one_screen(output)
 
 

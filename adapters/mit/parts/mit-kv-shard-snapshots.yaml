@@ -16,21 +16,22 @@ scenarios:
     fault_delay: 1500ms
     fault_interval: 2s
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, lost_replies=0.1, moves=0.1, strict=false]
+  # A group is stuck if it restarts from a snapshot that was taken during a move, and then waits
+  # instead of committing the rest of its log. It stays stuck, so each restart is another chance.
   - name: idle-groups
-    summary: All groups restart after the last request, and must finish their moves without any help from the Clerks.
-    seeds: 6
-    nodes: 10
-    duration: 3600ms
+    summary: All groups restart several times, and must finish their moves without any help from the Clerks.
+    seeds: 3
+    nodes: 7
+    duration: 13s
     recovery: 1s
-    rate: 6
+    rate: 2
     concurrency: "6"
     key_count: 10
     latency: 3ms
     latency_distribution: exponential
     faults: [blackout]
-    fault_delay: 2500ms
-    fault_interval: 700ms
-    settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, moves=0.6, requests_until_ms=2500, strict=false]
+    fault_interval: 2s
+    settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, moves=1, strict=false]
   - name: deletion
     summary: A group must delete the shards that it has given away.
     seeds: 1

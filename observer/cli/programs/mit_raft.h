@@ -28,9 +28,9 @@ uint64_t mit_raft_seeds_after_warning(const struct try_options *o,
  * exit code for the whole test, given the `code` of the parts that ran. */
 int mit_raft_finish(int code);
 
-/* Returns a sentence for the report if the failure of a key/value lab in the test `failed` needs
- * the adapter's delays of goroutines, or else "". `whole` is the same test before shrinking. */
-const char *mit_raft_explain_delays(const struct try_options *failed,
-                                    const struct try_options *whole, struct sim_programs *programs);
+/* Returns whether the failure of a key/value lab in the test `failed` disappears without the
+ * adapter's delays of goroutines. `whole` is the same test before shrinking. */
+bool mit_raft_needs_delays(const struct try_options *failed, const struct try_options *whole,
+                           uint64_t seeds_tried, struct sim_programs *programs);
 
 #endif

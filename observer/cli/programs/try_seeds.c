@@ -312,6 +312,15 @@ static void print_failure(const struct try_shrunk *s, const struct try_case *ori
     try_report_print_verdict(result->check);
 }
 
+static void mention_delays(struct try_leads *leads)
+{
+    const char *finding =
+        "This is probably a race, because the test passes if Orrery delays no goroutine.";
+    buf_printf(&leads->source, "%s\n", finding);
+    buf_printf(&leads->text,
+               "%s The course's tester adds no such delays, but a busy machine does.\n", finding);
+}
+
 static int report_failure(struct campaign *c, const struct try_case *original)
 {
     const struct try_options whole = options_for_seed(c, c->tally.failed);
@@ -331,9 +340,9 @@ static int report_failure(struct campaign *c, const struct try_case *original)
     if (code == EXIT_RUN_FAILED && whole.json) {
         put_failure_json(c, &whole, &shrunk.options, &result, recording);
     } else if (code == EXIT_RUN_FAILED) {
-        const char *delays = mit_raft_explain_delays(&shrunk.options, &whole, c->workers->programs);
-        buf_append(&report.leads.source, bytes_str(delays));
-        buf_append(&report.leads.text, bytes_str(delays));
+        if (mit_raft_needs_delays(&shrunk.options, &whole, whole.seed - c->options.seed + 1,
+                                  c->workers->programs))
+            mention_delays(&report.leads);
         if (try_brief_applies(result.check, &whole))
             try_brief_print(result.check, buf_bytes(&report.leads.source), &shrunk.options);
         else
