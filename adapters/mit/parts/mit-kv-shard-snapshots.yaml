@@ -17,10 +17,11 @@ scenarios:
     fault_interval: 2s
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, lost_replies=0.1, moves=0.1, strict=false]
   # A group is stuck if it restarts from a snapshot that was taken during a move, and then waits
-  # instead of committing the rest of its log. It stays stuck, so each restart is another chance.
+  # instead of committing the rest of its log. A Clerk's request would free it, and so might
+  # another group that restarts at the same time and repeats its part of the move.
   - name: idle-groups
-    summary: All groups restart several times, and must finish their moves without any help from the Clerks.
-    seeds: 3
+    summary: The groups restart in turn, and must finish their moves without any help from the Clerks.
+    seeds: 5
     nodes: 7
     duration: 13s
     recovery: 1s
@@ -29,8 +30,8 @@ scenarios:
     key_count: 10
     latency: 3ms
     latency_distribution: exponential
-    faults: [blackout]
-    fault_interval: 2s
+    faults: [group-blackout]
+    fault_interval: 1500ms
     settings: [lab_part=compaction, lab_shards=true, timeout_ms=30000, moves=1, strict=false]
   - name: deletion
     summary: A group must delete the shards that it has given away.
