@@ -137,3 +137,17 @@ scenarios:
     max_writes_per_key: 2
     faults: interrupted-write
     fault_interval: 600ms
+  - name: old-replies
+    since: 1.9.0
+    summary: A reply from an earlier ballot reaches a restarted proposer that is one vote short.
+    seeds: 3
+    concurrency: 4n
+    duration: 20s
+    recovery: 5s
+    rate: 1
+    latency: 20ms
+    latency_distribution: exponential
+    key_count: 1
+    max_writes_per_key: 2
+    faults: interrupted-write
+    fault_interval: 1200ms

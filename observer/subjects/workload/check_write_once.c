@@ -157,7 +157,8 @@ static void suggest_causes(struct run *r, struct property *p, uint64_t from, uin
                          "%sIn Paxos, a proposer adopts the value with the highest ballot among "
                          "its promises. An acceptor rejects every ballot below one that it has "
                          "promised or accepted. A value is chosen only when a majority of "
-                         "different acceptors has accepted it in the same ballot.",
+                         "different acceptors has accepted it in the same ballot, so a proposer "
+                         "must ignore replies to its earlier ballots.",
                          any ? "" : "No node went down after the key's first proposal. ");
 }
 

@@ -279,7 +279,8 @@ static struct instance *count_reply(const struct message *reply, enum phase phas
     struct instance *x = instance_of(reply->body);
     const int from = node_index(reply->src);
     const bool in_phase = mistake("any-phase") ? x->phase != IDLE : x->phase == phase;
-    if (!in_phase || (field(reply->body, "ballot") != x->ballot && !mistake("any-ballot")) ||
+    const bool any_ballot = mistake(phase == PREPARING ? "old-promises" : "old-accepts");
+    if (!in_phase || (field(reply->body, "ballot") != x->ballot && !any_ballot) ||
         (x->replied[from] && !mistake("reply-counted-twice")))
         return NULL;
     x->replied[from] = true;
