@@ -62,3 +62,16 @@ scenarios:
     latency_distribution: exponential
     faults: [aimed-partition, aimed-power]
     settings: [unique_values=true, liveness_ms=60000]
+  - name: reelection
+    since: 1.9.0
+    summary: A leader is deposed and elected again while a follower waits for its disk.
+    seeds: 5
+    nodes: 5
+    duration: 9s
+    recovery: 1s
+    rate: 30
+    concurrency: 8n
+    latency: 5ms
+    faults: aimed-reelection
+    fault_interval: 7s
+    settings: [unique_values=true, liveness_ms=60000]

@@ -5,6 +5,7 @@
 #include "base/must.h"
 #include "base/wire.h"
 #include "sim/campaign/nemesis.h"
+#include "sim/campaign/reelection.h"
 #include "timeline/timeline.h"
 
 #include <inttypes.h>
@@ -74,6 +75,9 @@ struct adversary {
     enum replace_step replace_step;
     uint32_t laggard; /* The follower that is down while the others compact their logs. */
     uint64_t replace_armed_at, laggard_due;
+
+    struct episode reelections;
+    struct reelection reelection;
 };
 
 __attribute__((format(printf, 3, 4))) static void queue_command(struct adversary *a, uint64_t at,
@@ -546,6 +550,27 @@ static bool start_due_fault_period(struct adversary *a, struct episode *e, enum 
     return false;
 }
 
+static void queue_now(void *adversary, const char *command)
+{
+    struct adversary *a = adversary;
+    queue_command(a, a->now, "%s", command);
+}
+
+static void advance_reelection(struct adversary *a)
+{
+    if (a->reelections.active && a->now >= a->reelections.end) {
+        a->reelections.active = false;
+        reelection_end(&a->reelection);
+    }
+    if (start_due_fault_period(a, &a->reelections, AIM_REELECTION))
+        a->reelection = (struct reelection){.step = REELECTION_STARTING,
+                                            .nodes = a->plan->nodes,
+                                            .clients = a->options.clients,
+                                            .run = queue_now,
+                                            .context = a};
+    reelection_advance(&a->reelection, a->now, a->leader, &a->reelections.random);
+}
+
 static void advance_fault_periods(struct adversary *a)
 {
     if (a->partitions.active && a->now >= a->partitions.end) {
@@ -578,6 +603,8 @@ static void advance_fault_periods(struct adversary *a)
         create_laggard(a);
     if (a->replace_step == REPLACE_COMPACTING && a->now >= a->laggard_due)
         restart_laggard(a);
+
+    advance_reelection(a);
 }
 
 const char *adversary_next_command(struct adversary *a, nsec now)
@@ -611,7 +638,8 @@ void adversary_finish(struct adversary *a)
         end_partitions(a);
     end_transfer_faults(a);
     end_replace_faults(a);
-    a->partitions = a->power = a->transfer = a->replaces =
+    reelection_end(&a->reelection);
+    a->partitions = a->power = a->transfer = a->replaces = a->reelections =
         (struct episode){.next = a->plan->n_faults};
     for (size_t i = a->n_queued; i-- > 0;) {
         a->queue[i].at = 0;

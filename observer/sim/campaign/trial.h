@@ -23,7 +23,14 @@ enum { TRIAL_SETTINGS_MAX = 64, TRIAL_FLAWS_MAX = 8, TRIAL_LINE_MAX = 160, TRIAL
 enum { TRIAL_EVENTS_MAX = 10000000 }; /* A run that reaches this many events is in a livelock. */
 
 /* In an aimed episode, the adversary chooses the commands during the run (see adversary.h). */
-enum fault_aim { AIM_NONE, AIM_LEADERS, AIM_UNSYNCED_WRITES, AIM_SNAPSHOTS, AIM_REPLACES };
+enum fault_aim {
+    AIM_NONE,
+    AIM_LEADERS,
+    AIM_UNSYNCED_WRITES,
+    AIM_SNAPSHOTS,
+    AIM_REPLACES,
+    AIM_REELECTION
+};
 
 struct planned {
     nsec at;

@@ -409,7 +409,7 @@ static void on_append_entries(const struct message *m)
 static void on_appended(const struct message *m)
 {
     int peer = node_index(m->src);
-    if (!observe_term(m) || role != LEADER)
+    if (!(observe_term(m) || mistake("stale-ack")) || role != LEADER)
         return;
     record_match(peer, number(m, "index"));
     if (next_index[peer] <= match_index[peer])

@@ -1,5 +1,6 @@
 #include "sim/campaign/adversary.h"
 #include "sim/campaign/nemesis.h"
+#include "sim/campaign/reelection.h"
 
 #include "cluster/command.h"
 #include "cluster/units.h"
@@ -57,7 +58,8 @@ static void every_fault_is_valid_and_repaired_in_time(void **state)
         const struct nemesis_options basic = {ALL_KINDS, seed % 3 * NSEC_PER_S, seed % 5 == 0};
         const struct nemesis_options rapid = {.faults = NEMESIS_FLAPPING | NEMESIS_BRIEF_POWER,
                                               .interval = 300 * NSEC_PER_MS};
-        const struct nemesis_options staged = {NEMESIS_INTERRUPTED_WRITE, NSEC_PER_S};
+        const struct nemesis_options staged = {NEMESIS_INTERRUPTED_WRITE,
+                                               (1 + seed % 3) * NSEC_PER_S};
         const struct nemesis_options o = seed % 7 == 6 ? rapid : seed % 7 == 5 ? staged : basic;
         const uint32_t nodes = sizes[seed % 8];
         struct trial t = {0};
@@ -109,6 +111,33 @@ static void test_adversary_acts_only_in_its_episodes_and_repairs_its_faults(void
             t.faults[i].out = true;
         assert_int_equal(play_aimed_plan(&t), 0);
         trial_free(&t);
+    }
+}
+
+static void apply_to_largest_cluster(void *damage, const char *command)
+{
+    apply(damage, command, NODES_MAX);
+}
+
+static void test_a_reelection_is_repaired_whenever_it_ends(void **state)
+{
+    (void)state;
+    enum { TICK_MS = 100, TICKS_MAX = 50 };
+    for (uint64_t ticks = 0; ticks < TICKS_MAX; ticks++) {
+        struct damage d = {0};
+        struct random r = random_split(ticks, 0);
+        struct reelection e = {.step = REELECTION_STARTING,
+                               .nodes = ticks % 2 ? 5 : NODES_MAX,
+                               .run = apply_to_largest_cluster,
+                               .context = &d};
+        for (uint64_t tick = 0; tick < ticks; tick++) {
+            const bool deposed = e.step == REELECTION_DEPOSING || e.step == REELECTION_OVERWRITING;
+            reelection_advance(&e, tick * TICK_MS, !deposed ? 1 : e.follower == 2 ? 3 : 2, &r);
+        }
+        assert_true(ticks < TICKS_MAX - 1 || e.step == REELECTION_IDLE);
+        reelection_end(&e);
+        assert_int_equal(d.cuts_in_force, 0);
+        assert_null(memchr(d.down, true, sizeof d.down));
     }
 }
 
@@ -211,6 +240,7 @@ static void mild_faults_are_bounded(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_a_reelection_is_repaired_whenever_it_ends),
         cmocka_unit_test(test_a_delay_shifts_every_fault_within_the_run),
         cmocka_unit_test(test_adversary_acts_only_in_its_episodes_and_repairs_its_faults),
         cmocka_unit_test(every_fault_is_valid_and_repaired_in_time),
