@@ -238,7 +238,7 @@ static void checking_many_files_returns_the_worst_result(void **state)
                              (OLD "kv.orr"), "--json", "--seconds", "20"),
                      2);
     expect_output("gone.orr\",\"code\":2,\"trouble\":\"No such file or directory\"}\n{\"file\":");
-    expect_output("bad.txt\",\"code\":0,\"result\":{\"model\":");
+    expect_output("bad.txt\",\"code\":3,\"result\":{\"model\":");
     assert_int_equal(LAB_RUN(&student, text, "check", home_path("gone.orr"), home_path("bad.txt"),
                              "--first", "0"),
                      1);

@@ -289,7 +289,7 @@ static void a_closed_pipe_is_no_crash(void **state)
 {
     struct lab *l = *state;
     static const char *const words[] = {"heartbeat", "--nodes", "3", NULL};
-    char command[600];
+    char command[600 + sizeof ORRERY];
     lab_begin(l, words);
     lab_wait(l, 1, "heartbeat.Gap number=4", NULL, 0);
     snprintf(command, sizeof command,
