@@ -1,5 +1,5 @@
 // counter.js MODE [PATH]: a unique-ids node that keeps a counter in a file. It syncs if MODE is "fsync".
-const fs = require('fs');
+const fs = require('node:fs');
 const [mode, path = 'counter'] = process.argv.slice(2);
 
 async function count() {
@@ -11,7 +11,7 @@ async function count() {
     return number;
 }
 
-require('readline')
+require('node:readline')
     .createInterface(process.stdin)
     .on('line', async (line) => {
         const { src, dest, body } = JSON.parse(line);
