@@ -63,7 +63,7 @@ export const exports: readonly Export[] = [
     { to: 'html', ending: 'html', title: 'Web page', text: 'The picture, timeline and captions in one file that opens in any browser' },
     { to: 'perfetto', ending: 'pftrace', title: 'Perfetto', text: 'A trace for ui.perfetto.dev' },
     { to: 'shiviz', ending: 'shiviz.log', title: 'ShiViz', text: 'A log with vector clocks, for bestchai.github.io/shiviz' },
-    { to: 'numbers', ending: 'numbers.jsonl', title: 'Logical clocks', text: 'One line of JSON per message, with its Lamport timestamp and vector clock' },
+    { to: 'clocks', ending: 'clocks.jsonl', title: 'Logical clocks', text: 'One line of JSON per message, with its Lamport timestamp and vector clock' },
     { to: 'jepsen', ending: 'edn', title: 'History', text: 'Client requests and responses, for Jepsen’s checkers' },
 ];
 

@@ -32,7 +32,7 @@
             const { file } = await exported(
                 (question, isLast) => session.askAll(question, isLast),
                 '',
-                'numbers',
+                'clocks',
                 () => undefined,
             );
             known = parseTimestamps(
