@@ -130,6 +130,8 @@ describe('the picture', () => {
         const { page } = await open(browser, desk, 'dark');
         const run = await sandbox(page, 'twopc/sim');
         await choose(page, 'n1', 'Kill after the votes');
+        await received(run, 'break');
+        run.orrery('traffic', 'on');
         await run.runUntil(() => nodeButton(page, 'n1', 'killed').waitFor());
         await run.runFor(3);
         await page.locator('.live-picture [data-status="in doubt"]').first().waitFor();

@@ -163,7 +163,7 @@ describe('a teacher’s guide', () => {
         await visit(other.page, own.address, '#/guide/timeouts');
         await loadedFigures(other.page);
         expect(await slow.page.locator('figure[aria-busy=true]').count()).toBe(1);
-        await slow.page.close();
+        await go(slow.page, '#/');
         expect(other.complaints).toEqual([]);
     });
 

@@ -205,7 +205,7 @@ describe.runIf(site !== '')('the workbench', () => {
 
     it('records how far a failed test got, which earns partial credit', async () => {
         const { page, complaints } = await visit('#/assignment/shard-moves');
-        const wrong = readSolution('shard-moves/solution.js').replace('data: mine', 'data: { ...mine, seen: {} }');
+        const wrong = readSolution('shard-moves/solution.js').replace('{ ...mine }', '{ ...mine, seen: {} }');
         expect(await test(page, wrong)).toMatch(/The moves scenario failed.*The table must move with the shard/s);
         await write(page, '// unfinished');
 

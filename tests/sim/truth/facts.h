@@ -122,7 +122,7 @@ static inline void check_headline(struct truth_case *c, const Orrery__Incident *
                      x->state == ORRERY__INCIDENT__STATE__DONE;
     for (size_t i = 0; i < x->n_steps; i++) {
         const Orrery__IncidentStep *s = x->steps[i];
-        const bool is_headline = strncmp(s->sentence, h, strlen(h)) == 0;
+        const bool is_headline = *h && strncmp(s->sentence, h, strlen(h)) == 0;
         if (s->severity == ORRERY__INCIDENT_STEP__SEVERITY__HARM &&
             ((s->fact > told && !is_headline) || reassures))
             CONTRADICT(c, "this hides the worst harm: %s: %s", x->state_label, h);
