@@ -246,11 +246,8 @@ class Sandbox(Program):
         self.assertNotIn("succeeded", self.wait_for("Violation").string)
         self.finish(1)
 
-    def test_two_dashes_without_a_program_only_end_the_flags(self):
-        self.orrery(0, "sandbox --sim --headless --for 10ms raft --")
-
     def test_usage(self):
-        for line in ["raft-election --", "-- raft", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
+        for line in ["raft-election --", "-- raft", "raft --", "-- true", "no-such-thing -- true", "raft --bug x -- true", "echo --nodes 999 -- true"]:
             self.orrery(2, f"sandbox {line}")
 
     def test_a_shard_moves_and_a_request_is_repeated_by_hand(self):
