@@ -224,6 +224,7 @@ def cases():
     for lab, test in (("kvraft", "snapshots --scenario mixed"), ("shardkv", "shard-snapshots --scenario restarts --for 5s"),
                       ("shardkv1", "controllers --scenario competition --for 5s")):
         yield f"a correct {lab} passes each check", passes_each_check, (lab, test)
+    yield "a correct shardkv keeps its state in staged crashes", passes, ("shardkv", "mit-kv-shards --scenario staged")
     for case in FAILURES:
         yield f"{case[1]} fails in {case[2].split(' --scenario ')[-1].split()[0]}", finds, case
     for test in (a_failure_is_shrunk_and_its_commands_lead_to_the_server, a_race_between_a_snapshot_and_the_applier_is_named,

@@ -62,8 +62,9 @@ func startControllerReplicas() {
 
 // Persistent wraps each value that Raft encodes for its persister. The controller never restarts, and
 // its log only grows, so encoding that log for every Save would soon take most of a test's time.
+// Staged servers run on the same node, but they do restart.
 func Persistent(value any) any {
-	if trial == nil && me == clerksNode() {
+	if trial == nil && me == clerksNode() && len(replicas) == 0 {
 		return 0
 	}
 	return value
