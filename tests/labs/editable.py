@@ -43,6 +43,7 @@ class Editable(unittest.TestCase):
         for lab, plan, sentence in (
             ("heartbeat", "rules 0 1 0; crash n2 at 700", "the last six gaps. At 700 ms"),
             ("heartbeat", "pause n1 at 450 for 800; crash n2 at 600", "detects the crash after 1,350 ms"),
+            ("heartbeat", "pause n2 at 400 for 400; crash n2 at 750", "The silence began before the crash, with a pause."),
             ("heartbeat", "crash n2 at 400 for 100; pause n2 at 550 for 900", "restarts and then pauses"),
             ("heartbeat", "crash n2 at 400 for 100; crash n2 at 510 for 100", "misses two crashes"),
             ("heartbeat", "crash n2 at 510 for 100; delay 2>1:Beat#8 by 400", "and never received."),

@@ -25,6 +25,8 @@ struct crash {
     double took;   /* Until the last suspicion that it causes. */
     bool wavers;   /* An earlier suspicion did not last. */
     bool relapses; /* A heartbeat from before the crash ends that suspicion. */
+    /* The fault that had already silenced the server when it crashed, or NULL. */
+    const char *silencer;
 };
 
 struct tally {
@@ -82,6 +84,28 @@ static bool is_mistake(const struct story_run *run, const struct watch *w,
     return s->to >= 0; /* The lead-in does not count. */
 }
 
+/* Names the fault that kept away the heartbeat after `last`, if that was due before the crash. */
+static const char *find_silencer(const struct story_run *run, const struct watch *w,
+                                 const struct heard *last, double crash)
+{
+    const double due = last->sent + last->interval;
+    if (due >= crash)
+        return NULL;
+    const Edit__Fault *outage = plan_outage_at(run->plan, w->server, due);
+    if (outage)
+        return fault_kind_of(outage) == FAULT_PAUSE ? "a pause" : NULL;
+    for (size_t i = 0; i < run->n_messages; i++) {
+        const Edit__Arrow *a = run->messages[i]->arrow;
+        if (a->from == w->server && a->to == MONITOR && a->sent_ms > last->sent &&
+            a->sent_ms < crash)
+            return a->fate == EDIT__ARROW__FATE__LOST      ? "a lost heartbeat"
+                   : a->fate == EDIT__ARROW__FATE__BLOCKED ? "a blocked heartbeat"
+                   : a->delay_ms > 0                       ? "a late heartbeat"
+                                                           : NULL;
+    }
+    return NULL;
+}
+
 static struct crash follow_crash(struct story_run *run, const struct watch *w, double at)
 {
     struct crash c = {MISSED, w->server, at,
@@ -99,6 +123,7 @@ static struct crash follow_crash(struct story_run *run, const struct watch *w, d
             c.relapses = false;
             c.fate = DETECTED;
             c.took = s->from - at;
+            c.silencer = last ? find_silencer(run, w, last, at) : NULL;
             for (size_t k = 0; k < w->n_beats; k++)
                 c.relapses |= w->beats[k].at == s->to && w->beats[k].sent < at;
             story_fact(run, last && last->timeout > 0 && round(c.took) > last->timeout,
@@ -240,8 +265,11 @@ static const char *describe_crash(const struct story_run *run, const struct tall
                          : c->at + c->took > c->restart
                              ? story_text(run, ", when %s has already restarted", name)
                              : "";
-    return story_text(run, "%sdetects %s%s after %s%s", bold, crash, bold, story_ms(run, c->took),
-                      remark);
+    const char *onset =
+        c->silencer ? story_text(run, ". The silence began before the crash, with %s", c->silencer)
+                    : "";
+    return story_text(run, "%sdetects %s%s after %s%s%s", bold, crash, bold, story_ms(run, c->took),
+                      remark, onset);
 }
 
 static bool spares_monitor(const Edit__Plan *plan)
