@@ -31,7 +31,7 @@ editable:
       show_me: {faults: [{kind: crash, node: 1, from_ms: 350}]}
       narration: Brokers 1 and 3 have B, but broker 2 becomes the leader. Broker 3 then removes B to match the new leader's log.
     - name: repair
-      say: Choose a setting that loses no record. Test it with the attack button, which tries the crash at every moment.
+      say: Choose a setting that loses no record. Test it with the attack button, which tries the crash at many moments.
       needs_rules: true
       when: [withstands-attack]
       hint: The producer must keep its copy until every possible successor has one.

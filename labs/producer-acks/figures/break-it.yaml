@@ -41,6 +41,6 @@ editable:
       say: Change one rule, and lose an acknowledged record without crashing any broker.
       when: [acknowledged-lost]
       unless: [crash]
-      hint: A leader that is cut off does not know that it is being replaced.
-      show_me: {choices: [1, 0, 0, 0], faults: [{kind: isolate, node: 1, from_ms: 260, for_ms: 430}]}
+      hint: A leader that is cut off does not know that it is being replaced. Reconnect it shortly before B is sent.
+      show_me: {choices: [1, 0, 0, 0], faults: [{kind: isolate, node: 1, from_ms: 160, for_ms: 490}]}
       narration: Broker 1 is replaced while it is cut off. Before it hears of that, it acknowledges B, and it later has to truncate B.
