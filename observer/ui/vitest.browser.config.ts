@@ -4,6 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const suite = process.env.ORRERY_SUITE;
 const defaultSuite = ['browser/page/smoke.test.ts', 'browser/labs/walk.test.ts'];
+const onlyExhaustive = ['browser/labs/all-challenges.test.ts'];
 
 /* The longest files start first, so that all workers finish at about the same time. */
 class LongestFirst extends BaseSequencer {
@@ -17,7 +18,7 @@ class LongestFirst extends BaseSequencer {
 export default defineConfig({
     test: {
         include: suite === 'default' ? defaultSuite : ['browser/**/*.test.ts'],
-        exclude: suite === 'extended' ? defaultSuite : [],
+        exclude: suite === 'extended' ? [...defaultSuite, ...onlyExhaustive] : [],
         setupFiles: ['scripts/node18.ts', 'browser/support/setup.ts'],
         environment: 'node',
         testTimeout: 400_000, hookTimeout: 180_000, maxConcurrency: 1,

@@ -452,6 +452,7 @@ class Catalog:
         for suite in (Suite.DEFAULT, Suite.EXTENDED):
             yield vitest(f"units-{suite.value}", suite, False)
             yield vitest(f"chromium-{suite.value}", suite, True)
+        yield vitest("all-challenges", Suite.EXHAUSTIVE, True, "browser/labs/all-challenges.test.ts")
         yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs/labs-chapters.test.ts")
         yield vitest("all-sandboxes", Suite.EXHAUSTIVE, True, "browser/labs/sandboxes.test.ts")
         yield vitest("all-puzzles", Suite.EXHAUSTIVE, True, "browser/labs/by-hand.test.ts", "browser/site/real-model.test.ts")
