@@ -19,6 +19,13 @@
         editor.select({ kind: 'dial' });
         editor.preview({ ...plan, dial });
     }
+
+    /* In a closed menu, an arrow key would add the first request at once, and could never reach the others. */
+    function openMenu(event: KeyboardEvent & { currentTarget: HTMLSelectElement }): void {
+        if (!event.key.startsWith('Arrow') || !('showPicker' in HTMLSelectElement.prototype)) return;
+        event.currentTarget.showPicker();
+        event.preventDefault();
+    }
 </script>
 
 {#if figure.dial || removes}
@@ -42,6 +49,7 @@
             <select
                 aria-label="Add a request"
                 disabled={plan.requests.length >= mostRequests}
+                onkeydown={openMenu}
                 onchange={({ currentTarget }) => {
                     addRequest(editor, currentTarget.selectedIndex - 1);
                     currentTarget.selectedIndex = 0;
@@ -55,7 +63,8 @@
             <span class="selection">
                 {#if selected?.kind === 'fault' && fault && kinds.includes(fault.kind)}
                     {@const { index } = selected}
-                    {#each kinds.filter((kind) => kind !== fault.kind) as kind (kind)}
+                    <!-- A pressed button gets a new label instead of being replaced, so that it keeps the focus. -->
+                    {#each kinds.filter((kind) => kind !== fault.kind) as kind, i (i)}
                         <button type="button" onclick={() => changeKind(editor, index, kind)}
                             >{capitalized(kind)} instead</button
                         >
