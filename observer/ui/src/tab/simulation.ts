@@ -55,7 +55,8 @@ export async function startSimulation(
     const clock = new ActiveClock();
     const files = createFileSystem(assets, (url, size) => clock.runUntimed(() => downloadSync(url, size)));
     const storage = new StorageSync(files, blobSource, listener.onError, listener.onNotebookSaved);
-    if (!bench) await storage.open(openStore);
+    // The browser opens its database while the module is being instantiated.
+    const opening = bench ? undefined : storage.open(openStore);
     const ports: (MessagePort | undefined)[] = [];
     const unacked = new Map<number, number[]>(); // The send times of each connection's unacknowledged messages.
     const jobs = new JobQueue(assets, createWorker, (id, bytes, status) => runTurn((it) => it.done(id, bytes, status)));
@@ -80,6 +81,7 @@ export async function startSimulation(
             cancelJob: (id) => jobs.cancel(id),
         },
     );
+    await opening;
     observer.boot();
 
     let timer: ReturnType<typeof setTimeout> | undefined;
