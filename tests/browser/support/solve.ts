@@ -186,10 +186,11 @@ export class Solver {
         return kind === 'cut' ? ((await middle(row)) + (await middle(row + 1))) / 2 : middle(row);
     }
 
-    /** Arrows cross lanes and each other, so the pointer follows this one until it lights up. */
+    /** A delayed arrow has a knob. Otherwise, the pointer follows the arrow across other things until it lights up. */
     private async arrow(message: string): Promise<Point> {
         await this.takeTool('crash'); // The tool for cuts also takes presses on arrows.
-        const flight = this.view.locator(`.run-diagram:visible [data-message="${message}"]`);
+        const flight = this.view.locator(`[data-message="${message}"]`);
+        if (await flight.locator('.knob').isVisible()) return pointIn(flight.locator('.knob'));
         expect(await flight.locator('.line').count(), `${message} is drawn`).toBe(1);
         const points = await flight.locator('.line').evaluate((line: SVGPathElement) =>
             [0.5, 0.7, 0.3, 0.9, 0.1].map((share): Point => {
