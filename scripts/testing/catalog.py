@@ -454,6 +454,7 @@ class Catalog:
             yield vitest(f"chromium-{suite.value}", suite, True)
         yield vitest("all-challenges", Suite.EXHAUSTIVE, True, "browser/labs/all-challenges.test.ts")
         yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs/labs-chapters.test.ts")
+        yield vitest("all-gestures", Suite.EXHAUSTIVE, True, "browser/labs/touch-and-keys.test.ts", "browser/labs/what-if-questions.test.ts")
         yield vitest("all-sandboxes", Suite.EXHAUSTIVE, True, "browser/labs/sandboxes.test.ts")
         yield vitest("all-puzzles", Suite.EXHAUSTIVE, True, "browser/labs/by-hand.test.ts", "browser/site/real-model.test.ts")
         for script in self.find("tests/browser/site/webkit.py"):
