@@ -1,15 +1,19 @@
 // Clicks at random on the home page's cluster, and checks each sentence of its story against the raw events.
-import { create } from '@bufbuild/protobuf';
-import { expect, it } from 'vitest';
+import { create, toBinary } from '@bufbuild/protobuf';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { HeadlessObserver } from '../scripts/headless';
 import { Random } from '../src/guide/practice/random';
+import { HomeCluster } from '../src/home/cluster.svelte';
+import { cometsAt } from '../src/home/ring';
 import { formedMs, homeRun } from '../src/home/run';
 import { storyOf, type Action } from '../src/home/story';
 import { Lives, type Happening } from '../src/model/happening';
+import { Session } from '../src/model/session.svelte';
 import { leader, raft } from '../src/stages/raft/raft';
 import type { Candidacy, Elected } from '../src/wire/gen/raft_pb';
-import { ActSchema, OpenSchema, WatchSchema } from '../src/wire/gen/session_pb';
+import { ActSchema, OpenSchema, TellSchema, WatchSchema } from '../src/wire/gen/session_pb';
 import { Schemas } from '../src/wire/schemas';
+import type { Socket } from '../src/wire/socket';
 import { loadAssets, read, site } from './site-files';
 
 const seed = process.env.ORRERY_SEED ?? '7';
@@ -61,7 +65,10 @@ const rules: [RegExp, Rule][] = [
                 .some((one) => one.term < term && elections.every((won) => won.term !== one.term));
         },
     ],
-    [/split the votes/, (facts) => !!facts.splitTerms.add(facts.candidacies.at(-1)!.term)], // It is checked at the end.
+    [
+        /split the votes/, // It is checked at the end.
+        ({ candidacies, splitTerms }, _, [n]) => !!splitTerms.add(candidacies.findLast(({ node }) => node === n)!.term),
+    ],
 ];
 
 it.runIf(site !== '')(`says only what happened, with seed ${seed}`, async () => {
@@ -104,3 +111,41 @@ it.runIf(site !== '')(`says only what happened, with seed ${seed}`, async () => 
     expect(facts.elections.filter(({ term }) => facts.splitTerms.has(term))).toEqual([]);
     expect(used.size, 'kinds of sentence that appeared').toBeGreaterThan(12);
 });
+
+// The run keeps its normal speed until the page slows it down. These delays cover one interval between heartbeats.
+it.runIf(site !== '').each([0, 110, 120, 130, 140, 150])(
+    'first shows a heartbeat leaving the leader if the page learns of the run %i ms late',
+    async (lateMs) => {
+        const headless = await HeadlessObserver.start(loadAssets(), read);
+        headless.drainMessages();
+        const socket = {
+            send: (bytes: Uint8Array) => headless.observer.ask(0, bytes),
+            close: () => undefined,
+        } as unknown as Socket;
+        const cluster = new HomeCluster(new Session(() => socket, ''));
+        const frames: FrameRequestCallback[] = [];
+        vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) => frames.push(draw));
+        onTestFinished(() => void (cluster.stop(), vi.unstubAllGlobals()));
+
+        void cluster.start();
+        socket.onopen?.(new Event('open'));
+        cluster.animate();
+        let nowNs = 0;
+        while (!cluster.isReady) {
+            headless.runTurn();
+            for (const { id, kind } of headless.drainMessages()) {
+                if (kind.case === 'opened')
+                    for (const end = headless.ms + lateMs; headless.ms < end;) headless.runTurn();
+                if (kind.case === 'status') nowNs = Number(kind.value.nowNs);
+                const data = toBinary(TellSchema, create(TellSchema, { id: BigInt(id), kind }));
+                socket.onmessage?.({ data } as MessageEvent);
+            }
+            await new Promise(setImmediate);
+            frames.shift()?.(0);
+            expect(cluster.problem).toBe('');
+        }
+        const flights = cometsAt(cluster.state, nowNs).map(({ flight }) => flight);
+        expect(flights.map(({ from, kind }) => `${kind} from n${from}`)).toEqual(Array(4).fill('beat from n1'));
+        expect(nowNs - flights[0]!.sent).toBeLessThan(5e6);
+    },
+);

@@ -12,8 +12,9 @@ export const homeRun = {
 
 export const majority = 3;
 
-/** The first election and the preset's writes are skipped, so that the visitor finds a quiet leader. */
-export const formedMs = 1000;
+/** The visitor finds the run at this time, when the first election and the preset's writes are over. The leader has
+ * just sent a heartbeat, so the first frame has messages in flight. */
+export const formedMs = 803;
 
 /** The delay of every link in Raft's sandbox. */
 export const latencyNs = 20e6;
