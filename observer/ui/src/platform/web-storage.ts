@@ -42,7 +42,7 @@ export const sessionStore = wrapStorage(() => sessionStorage);
 /** Reads a list that was stored as JSON. Returns an empty list if the value is missing or damaged. */
 export function readStoredList<T>(from: SafeStorage, key: string): T[] {
     try {
-        const value: unknown = JSON.parse(from.getItem(key) ?? '');
+        const value: unknown = JSON.parse(from.getItem(key) ?? '[]');
         return Array.isArray(value) ? (value.filter(Boolean) as T[]) : [];
     } catch {
         return [];
