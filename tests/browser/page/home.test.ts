@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
 import { ownObserver, startObserver } from '../support/observer';
-import { browse, desk, open } from '../support/page';
+import { browse, desk, open, openPrivate } from '../support/page';
 
 const own = await ownObserver();
 let browser: Browser;
@@ -39,12 +39,40 @@ it('stops its clock and its drawing while it is out of view', async () => {
     );
     await page.goto(own.address);
     await page.locator('.live-cluster .beacon').waitFor({ state: 'attached' });
+    await page.locator('.toc-card').first().waitFor(); // Until then, the page is too short to scroll.
     await page.mouse.wheel(0, 2000);
     await stopped;
     expect(await page.locator('.live-cluster .beacon').count()).toBe(0);
     await page.mouse.wheel(0, -2000);
     await leaderOf(page).click();
     await page.getByText('it is the new leader').waitFor();
+});
+
+it('stops its drawing while the search is open', async () => {
+    const { page } = await open(browser, desk, 'dark');
+    await page.goto(own.address);
+    const beacon = page.locator('.live-cluster .beacon');
+    await beacon.waitFor({ state: 'attached' });
+    await page.getByRole('button', { name: 'Search' }).click();
+    await beacon.waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Close' }).click();
+    await beacon.waitFor({ state: 'attached' });
+});
+
+it('lists the labs after the cluster has started, even if the observer answers before the page has loaded', async () => {
+    const { page } = await openPrivate(browser, desk, 'dark');
+    await page.route('**/Home-*.js', async (route) => {
+        await page.locator('#runmenu p', { hasText: /^Orrery \d/ }).waitFor({ state: 'attached' });
+        await route.continue();
+    });
+    await page.addInitScript(() =>
+        new MutationObserver(() => {
+            if (document.querySelector('.toc-card'))
+                document.body.dataset.first ??= document.querySelector('.live-cluster.ready') ? 'cluster' : 'labs';
+        }).observe(document, { childList: true, subtree: true }),
+    );
+    await page.goto(own.address);
+    expect(await page.locator('body[data-first]').getAttribute('data-first')).toBe('cluster');
 });
 
 it('tells a spectator why there is no cluster', async () => {

@@ -50,6 +50,9 @@
         place.pause();
         [query, searching] = ['', true];
     }
+    $effect(() => {
+        place.isCovered = searching;
+    });
     /* What is typed while the search is being downloaded must not trigger shortcuts. */
     function key(event: KeyboardEvent): void {
         if (!searching) return openSearchByKey(event);
