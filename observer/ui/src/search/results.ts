@@ -19,6 +19,11 @@ const limits: [Kind, number][] = [
 ];
 const excerptLength = 180;
 
+function shorten(text: string): string {
+    const end = text.indexOf(' ', excerptLength);
+    return end < 0 ? text : `${text.slice(0, end).replace(/[.,;:]$/, '')}…`;
+}
+
 /** Starts at the sentence that has the phrase, or else the most of its words. */
 function excerptOf({ kind, passages }: Document, queries: string[]): string {
     if (kind !== 'section') return passages[0] ?? '';
@@ -26,16 +31,16 @@ function excerptOf({ kind, passages }: Document, queries: string[]): string {
     let best = { weight: -1, text: '' };
     for (const passage of passages) {
         const sentences = passage.split(/(?<=[.?!]) (?=\p{Lu})/u);
-        for (const [i, key] of sentences.map(keyOf).entries()) {
+        for (const [i, sentence] of sentences.entries()) {
+            const key = keyOf(sentence);
             const weight = phrases.some((phrase) => key.includes(phrase))
                 ? Infinity
                 : words.filter((word) => key.includes(` ${word}`)).length;
             if (weight > best.weight) best = { weight, text: sentences.slice(i).join(' ') };
+            if (weight === Infinity) return shorten(best.text);
         }
-        if (best.weight === Infinity) break;
     }
-    const end = best.text.indexOf(' ', excerptLength);
-    return end < 0 ? best.text : `${best.text.slice(0, end).replace(/[.,;:]$/, '')}…`;
+    return shorten(best.text);
 }
 
 function markWords(text: string, words: string[]): string[] {
