@@ -1,6 +1,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { ViteUserConfig } from 'vitest/config';
 import { deferredStyles } from './scripts/deferred-styles';
+import { plainDescriptors } from './scripts/plain-descriptors';
 
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const all = 'tests/**/*.test.ts';
@@ -21,7 +22,7 @@ extended.push('tests/hand-!(wal|lamport-clock).test.ts');
 const suite = process.env.ORRERY_SUITE;
 
 export default {
-    plugins: [svelte(), deferredStyles],
+    plugins: [svelte(), deferredStyles, plainDescriptors],
     base: './',
     // Everything comes as files of our own: the policy that the observer sends allows nothing inline.
     build: {
