@@ -24,10 +24,28 @@ async function withFreshPage(look) {
     }
 }
 
+/** Returns a function that reads the processor time that the browser's processes have used so far, in seconds. */
+async function browserCpuClock(page) {
+    const devtools = await page.context().browser().newBrowserCDPSession();
+    return async () => (await devtools.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
+/** A new browser spends about a second of processor time on itself after its first blank page has opened. A visitor's
+ * browser is already running, so a timed visit waits until that is over. */
+async function waitForIdleBrowser(page) {
+    const seconds = await browserCpuClock(page);
+    for (let tries = 0; tries < 25; tries++) {
+        const before = await seconds();
+        await page.waitForTimeout(200);
+        if (await seconds() - before < 0.025) return;
+    }
+}
+
 async function visit() {
     const visits = [];
     for (let i = 0; i < 5; i++)
         visits.push(await withFreshPage(async (page, served) => {
+            await waitForIdleBrowser(page);
             await page.goto(`${served.address}#/lab/heartbeat`, { waitUntil: 'commit' });
             const ms = await (await page.waitForFunction(() => document.querySelector('.say[data-scene]') && performance.now())).jsonValue();
             await page.waitForLoadState('networkidle');
@@ -39,8 +57,7 @@ async function visit() {
 
 /** The share of one core that the browser's processes use over the next ten seconds, in percent. */
 async function browserLoad(page) {
-    const devtools = await page.context().browser().newBrowserCDPSession();
-    const seconds = async () => (await devtools.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+    const seconds = await browserCpuClock(page);
     await page.waitForTimeout(2000); // Transitions end first.
     const before = await seconds();
     await page.waitForTimeout(10_000);
@@ -57,6 +74,7 @@ async function home() {
     const visits = [];
     for (let i = 0; i < 5; i++)
         visits.push(await withFreshPage(async (page, served) => {
+            await waitForIdleBrowser(page);
             await page.goto(served.address, { waitUntil: 'commit' });
             const ms = await (await page.waitForFunction(() => document.querySelector('.live-cluster .message') && performance.now())).jsonValue();
             await page.getByRole('button', { name: 'Kill n1, leader' }).click();
