@@ -84,6 +84,7 @@ static inline bool finding_is_about(const struct finding *f, const char *name)
 
 /* The i-th invariant there is, and its checker's name; NULL past the last. */
 const struct invariant *check_invariant(size_t i, const char **checker);
+const struct invariant *finding_invariant(const struct finding *f); /* Or NULL. */
 
 struct check;
 struct cluster_group;

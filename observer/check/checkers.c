@@ -2,6 +2,7 @@
 #include "check/checker.h"
 
 #include "base/check.h"
+#include "base/exhausted.h"
 #include "base/must.h"
 #include "cluster/cluster.h"
 
@@ -67,6 +68,20 @@ const struct invariant *check_invariant(size_t i, const char **checker)
     return NULL;
 }
 
+const struct invariant *finding_invariant(const struct finding *f)
+{
+    const char *checker;
+    const struct invariant *all;
+    for (size_t k = 0; checker_at(k, &checker, &all); k++) {
+        if (*checker != *f->checker || strcmp(checker, f->checker) != 0)
+            continue;
+        for (; all && all->name; all++)
+            if (strcmp(all->name, f->invariant) == 0)
+                return all;
+    }
+    return NULL;
+}
+
 static int find_name(const char *const *names, const char *name)
 {
     for (int i = 0; names && names[i]; i++)
@@ -101,7 +116,8 @@ void checkers_init(struct check *c, const struct cluster_group *groups, size_t n
     for (; checker_at(n, &name, &all); n++)
         for (; all && all->name; all++)
             c->findings_max++;
-    c->findings = must_alloc(c->findings_max, sizeof *c->findings);
+    /* A run uses few of these, and check_find() initializes each one. */
+    c->findings = memory_required(malloc(c->findings_max * sizeof *c->findings));
     c->checkers = must_alloc(n, sizeof *c->checkers);
     for (size_t i = 0; subjects[i]; i++)
         if (subjects[i]->checker && (!groups || reads_any_group(subjects[i], groups, n_groups)))
@@ -219,11 +235,9 @@ void checkers_finish(struct check *c)
 {
     for (uint32_t i = 0; i < c->n_checkers; i++)
         finish_checker(c, &c->checkers[i]);
-    const char *checker;
-    const struct invariant *invariant;
-    for (size_t i = 0; (invariant = check_invariant(i, &checker)) != NULL; i++)
-        for (uint32_t k = 0; invariant->holds && k < c->n_findings; k++)
-            if (strcmp(c->findings[k].checker, checker) == 0 &&
-                strcmp(c->findings[k].invariant, invariant->name) == 0)
-                finding_proven(check_find(c, checker, invariant->name), "%s", invariant->holds);
+    for (const struct finding *f = c->findings; f < c->findings + c->n_findings; f++) {
+        const struct invariant *invariant = finding_invariant(f);
+        if (invariant && invariant->holds)
+            finding_proven(check_find(c, f->checker, f->invariant), "%s", invariant->holds);
+    }
 }

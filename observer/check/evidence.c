@@ -16,12 +16,8 @@
  * violation is unreliable if the recording has gaps. */
 static bool relies_on_absent_event(const struct finding *f)
 {
-    const char *checker;
-    const struct invariant *known;
-    for (size_t i = 0; (known = check_invariant(i, &checker)) != NULL; i++)
-        if (strcmp(f->invariant, known->name) == 0 && strcmp(f->checker, checker) == 0)
-            return known->by_absence;
-    return false;
+    const struct invariant *known = finding_invariant(f);
+    return known && known->by_absence;
 }
 
 static void mark_inconclusive(struct finding *f, const char *why)

@@ -154,12 +154,8 @@ static bool describe_program_failure(struct tracker *t, struct incident *x, cons
 
 static const char *harm_of(const struct finding *f)
 {
-    const struct invariant *invariant;
-    const char *checker;
-    for (size_t i = 0; (invariant = check_invariant(i, &checker)); i++)
-        if (strcmp(checker, f->checker) == 0 && strcmp(invariant->name, f->invariant) == 0)
-            return invariant->harm;
-    return NULL;
+    const struct invariant *invariant = finding_invariant(f);
+    return invariant ? invariant->harm : NULL;
 }
 
 static void describe_violation(struct tracker *t, struct incident *x, const struct finding *f)

@@ -17,7 +17,7 @@ static void *create_checker(struct check *c)
 static void free_checker(void *checker)
 {
     struct gossip_check *g = checker;
-    for (uint32_t i = 0; i <= NODES_TRACKED; i++) {
+    for (uint32_t i = 0; i <= g->check->n && i <= NODES_TRACKED; i++) {
         free(g->nodes[i].members);
         free(g->nodes[i].announced);
     }

@@ -11,7 +11,8 @@ enum { BUCKETS = 1 << 14 };
 static const uint64_t any_key = 0;
 
 struct counter {
-    struct counter *next;
+    struct counter *next;  /* In the same bucket. */
+    struct counter *older; /* In any bucket. */
     uint64_t key;
     uint64_t actor;
     uint64_t highest;
@@ -19,6 +20,7 @@ struct counter {
 
 struct written_dots {
     struct counter *buckets[BUCKETS];
+    struct counter *newest;
 };
 
 struct written_dots *written_dots_new(void)
@@ -28,12 +30,11 @@ struct written_dots *written_dots_new(void)
 
 void written_dots_free(struct written_dots *w)
 {
-    for (size_t i = 0; i < BUCKETS; i++)
-        while (w->buckets[i]) {
-            struct counter *c = w->buckets[i];
-            w->buckets[i] = c->next;
-            free(c);
-        }
+    while (w->newest) {
+        struct counter *c = w->newest;
+        w->newest = c->older;
+        free(c);
+    }
     free(w);
 }
 
@@ -57,8 +58,8 @@ static void raise_counter(struct written_dots *w, uint64_t key, const Quorum__Ve
     if (!c) {
         struct counter **first = &w->buckets[bucket_index(key, actor)];
         c = must_alloc(1, sizeof *c);
-        *c = (struct counter){.next = *first, .key = key, .actor = actor};
-        *first = c;
+        *c = (struct counter){.next = *first, .older = w->newest, .key = key, .actor = actor};
+        *first = w->newest = c;
     }
     c->highest = version->counter > c->highest ? version->counter : c->highest;
 }

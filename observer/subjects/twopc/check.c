@@ -19,7 +19,7 @@ static void *create_checker(struct check *check)
 static void free_checker(void *checker)
 {
     struct twopc_check *c = checker;
-    for (uint32_t i = 0; i <= DATABASES_MAX; i++) {
+    for (uint32_t i = 0; i <= c->check->n && i <= DATABASES_MAX; i++) {
         free(c->nodes[i].local_commits);
         free(c->nodes[i].locks);
         free(c->nodes[i].blocks);
