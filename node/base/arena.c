@@ -147,12 +147,19 @@ __attribute__((noinline)) static void *take_from_block(struct arena *a, size_t n
     return take(a, n);
 }
 
+static bool fits_current_block(const struct arena *a, size_t n)
+{
+    const struct arena_block *b = a->blocks;
+    return b && a->base == b->bytes && a->from == b->from && a->used >= b->from &&
+           n <= b->from + b->size - a->used;
+}
+
 void *arena_alloc(struct arena *a, size_t n)
 {
     CHECK(a->used <= a->cap);
     if (n > a->cap - a->used)
         return NULL;
-    return a->in_blocks ? take_from_block(a, n) : take(a, n);
+    return a->in_blocks && !fits_current_block(a, n) ? take_from_block(a, n) : take(a, n);
 }
 
 struct bytes arena_copy(struct arena *a, struct bytes b)

@@ -241,7 +241,8 @@ void start_pack(struct host *h, const struct host_config *config)
         start.instances[i] = describe_instance(h, &h->instances[i], &config->instances[i]);
     describe_types(h, &start);
     struct buf schemas = {NULL, 0, 0};
-    describe_schemas(h, &schemas);
+    if (!config->omits_schemas)
+        describe_schemas(h, &schemas);
     start.schemas.len = schemas.len;
     start.schemas.data = schemas.base;
     const struct bytes packed = message_pack(&start.base, &h->room->arena);

@@ -65,29 +65,36 @@ char *setting_original(const char *protocol, const char *setting)
     return must_copy(setting);
 }
 
+/* The repeated field is the list of injected bugs. */
+static bool is_setting(const ProtobufCFieldDescriptor *field)
+{
+    return field->label != PROTOBUF_C_LABEL_REPEATED;
+}
+
 bool setting_exists(const char *protocol, const ProtobufCMessageDescriptor *settings,
                     const char *setting, char *why, size_t why_size)
 {
-    struct buf text = {0};
     size_t length = strcspn(setting, "=");
     /* Let a setting without a value pass, because the node reports that error itself. */
-    bool exists = !setting[length];
+    if (!setting[length])
+        return true;
+    for (unsigned i = 0; i < settings->n_fields; i++)
+        if (is_setting(&settings->fields[i]) && has_key(setting, settings->fields[i].name))
+            return true;
+    struct buf text = {0};
     buf_printf(&text, "there is no setting '");
     text_put(bytes_of(setting, length < 60 ? length : 60), &text);
     const char *separator = "'; the settings are: ";
-    for (unsigned i = 0; i < settings->n_fields && !exists; i++) {
+    for (unsigned i = 0; i < settings->n_fields; i++) {
         const char *key = settings->fields[i].name, *standard = setting_standard(protocol, key);
-        /* Skip the repeated field, which is the list of injected bugs. */
-        if (settings->fields[i].label == PROTOBUF_C_LABEL_REPEATED)
+        if (!is_setting(&settings->fields[i]))
             continue;
-        exists = has_key(setting, key);
         buf_printf(&text, "%s%s", separator, standard ? standard : key);
         separator = ", ";
     }
-    if (!exists)
-        (void)snprintf(why, why_size, "%.*s", (int)text.len, (const char *)text.base);
+    (void)snprintf(why, why_size, "%.*s", (int)text.len, (const char *)text.base);
     buf_free(&text);
-    return exists;
+    return false;
 }
 
 bool setting_is_listed(const char *keys, const char *setting)

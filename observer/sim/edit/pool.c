@@ -58,6 +58,27 @@ char *pool_printf(struct arena *pool, const char *format, ...)
     return text;
 }
 
+char *pool_number(struct arena *pool, uint64_t number)
+{
+    enum { SIZE = sizeof "18446744073709551615" };
+    char *digit = (char *)pool_alloc(pool, SIZE) + SIZE - 1;
+    do
+        *--digit = (char)('0' + number % 10);
+    while ((number /= 10) > 0);
+    return digit;
+}
+
+char *pool_join(struct arena *pool, const char *const *parts)
+{
+    size_t size = 1;
+    for (const char *const *part = parts; *part; part++)
+        size += strlen(*part);
+    char *text = pool_alloc(pool, size), *end = text;
+    for (; *parts; parts++)
+        end = stpcpy(end, *parts);
+    return text;
+}
+
 /* The capacity is not stored, because it is always the next power of two. */
 void *pool_extend(struct arena *pool, void *list, size_t n, size_t size)
 {

@@ -16,6 +16,10 @@ char *pool_printf(struct arena *pool, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 char *pool_vprintf(struct arena *pool, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
+/* A search names a million messages, and printf would take a fifth of its time. */
+char *pool_number(struct arena *pool, uint64_t number);
+char *pool_join(struct arena *pool, const char *const *parts); /* The last part is NULL. */
+#define POOL_JOIN(pool, ...) pool_join((pool), (const char *const[]){__VA_ARGS__, NULL})
 
 /* Returns a list with room for element `n`. The list must have been built by this function. */
 void *pool_extend(struct arena *pool, void *list, size_t n, size_t size);

@@ -89,6 +89,7 @@ static bool try_host(struct world *w, const struct role *r, char *why, size_t wh
         .instances = r->instances,
         .n_instances = r->n_instances,
         .level = w->options.level,
+        .omits_schemas = true,
         .room = sim_room(),
     };
     const struct host_io io = program_io(w);

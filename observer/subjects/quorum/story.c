@@ -7,8 +7,6 @@
 #include "sim/edit/register.h"
 #include "subjects/quorum/quorum.h"
 
-#include <inttypes.h>
-
 /* --- values --- */
 
 static const char *add_sibling(const struct story_run *run, const char *names, struct bytes value,
@@ -271,7 +269,7 @@ static const char *identify(const struct story_message *m, struct arena *pool)
                           : fetch ? fetch->call
                           : found ? found->call
                                   : 0;
-    return pool_printf(pool, ",call=%" PRIu64, call);
+    return POOL_JOIN(pool, ",call=", pool_number(pool, call));
 }
 
 /* --- the verdict --- */

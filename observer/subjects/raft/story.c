@@ -27,7 +27,7 @@ static const Edit__Request *find_request(const struct tale *t, const char *part)
     const Edit__Figure *figure = t->run->figure;
     for (size_t i = 0; i < figure->n_requests; i++)
         for (size_t k = 0; k < figure->requests[i]->n_ask; k++)
-            if (strstr(story_text(t->run, " %s ", figure->requests[i]->ask[k]), part))
+            if (strstr(POOL_JOIN(t->run->pool, " ", figure->requests[i]->ask[k], " "), part))
                 return figure->requests[i];
     return NULL;
 }

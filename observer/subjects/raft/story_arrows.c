@@ -16,12 +16,12 @@ const char *tale_identify(const struct story_message *m, struct arena *pool)
     const Raft__AppendEntries *entries = STORY_AS(m, raft__append_entries);
     const Raft__Appended *reply = STORY_AS(m, raft__appended);
     if (request || vote)
-        return pool_printf(pool, ",term=%u", (unsigned)(request ? request->term : vote->term));
+        return POOL_JOIN(pool, ",term=", pool_number(pool, request ? request->term : vote->term));
     if (entries)
-        return pool_printf(pool, ",term=%u,round=%u", (unsigned)entries->term,
-                           (unsigned)entries->round);
-    return reply ? pool_printf(pool, ",term=%u,match=%u", (unsigned)reply->term,
-                               (unsigned)reply->match)
+        return POOL_JOIN(pool, ",term=", pool_number(pool, entries->term),
+                         ",round=", pool_number(pool, entries->round));
+    return reply ? POOL_JOIN(pool, ",term=", pool_number(pool, reply->term),
+                             ",match=", pool_number(pool, reply->match))
                  : NULL;
 }
 
