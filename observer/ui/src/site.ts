@@ -2,7 +2,7 @@
 import { mountApp } from './mount';
 import { Session } from './model/session.svelte';
 import { requestPersistentStorage } from './platform/persist.svelte';
-import { Tab } from './tab/tab';
+import { searcherCount, Tab } from './tab/tab';
 
 const otherTabs = new BroadcastChannel('orrery-notebook');
 const refreshMs = 300; // Refreshes are debounced, because a student's name is saved at each keystroke.
@@ -20,6 +20,7 @@ const tab = new Tab((message) => (session.unkept = message), handleNotebookSaved
 const session = new Session(() => tab.connect(), '');
 session.notebookFile = (joining) => tab.mergeNotebook(joining);
 session.installModel = (report) => tab.installModel(report);
+session.searchers = { count: searcherCount, ask: (ask) => tab.search(ask) };
 session.workbench = () => import('./workbench/Workbench.svelte');
 document.addEventListener('visibilitychange', () => {
     // Refresh when the tab becomes visible, because the run's clock stopped while it was hidden.

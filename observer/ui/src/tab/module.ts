@@ -35,6 +35,7 @@ interface Exports {
     join: (path: number) => number;
     done: (job: number, at: number, n: number, jobStatus: number) => void;
     work: (at: number, n: number) => number;
+    search: (at: number, n: number) => void;
 }
 
 export interface Observer {
@@ -47,6 +48,7 @@ export interface Observer {
     join: (notebook: string) => { offered: number; added: number; damaged: number };
     done: (job: number, bytes: Uint8Array, jobStatus: number) => void;
     work: (words: Uint8Array) => number;
+    search: (ask: Uint8Array) => void; // Answers a packed edit.Ask through `onMessage`, and needs no boot().
     // Copies a string into the module's memory and returns its address. The C function that receives the address frees
     // it.
     text: (text: string) => number;
@@ -64,12 +66,12 @@ const environment = { ORRERY_LABS: paths.labs, XDG_STATE_HOME: paths.state };
 function createLazyImports(
     module: WebAssembly.Module,
     exports: () => WebAssembly.Exports,
-    rest: () => Uint8Array<ArrayBuffer>,
+    rest: () => WebAssembly.Module,
 ): WebAssembly.ModuleImports {
     const [calls, from]: [WebAssembly.ModuleImports, string] = [{}, 'placeholder'];
     let table: WebAssembly.Table | undefined;
     const loadSecondaryModule = (): WebAssembly.Table => {
-        new WebAssembly.Instance(new WebAssembly.Module(rest()), { primary: exports() });
+        new WebAssembly.Instance(rest(), { primary: exports() });
         return Object.values(exports()).find((one) => one instanceof WebAssembly.Table) as WebAssembly.Table;
     };
     for (const { module: of, name } of WebAssembly.Module.imports(module))
@@ -83,6 +85,7 @@ export async function instantiateObserver(
     module: WebAssembly.Module,
     machine: Omit<WasiHost, 'environment' | 'args'>,
     callbacks: ObserverCallbacks,
+    secondary?: WebAssembly.Module, // By default, it is read from the machine's files when it is first needed.
 ): Promise<Observer> {
     const { calls, attach } = createWasi({ ...machine, args: ['orrery'], environment });
     let exports: Exports | undefined;
@@ -101,7 +104,7 @@ export async function instantiateObserver(
     const placeholder = createLazyImports(
         module,
         () => instance.exports,
-        () => machine.files.file(paths.rest)?.copy(0) ?? new Uint8Array(),
+        () => secondary ?? new WebAssembly.Module(machine.files.file(paths.rest)?.copy(0) ?? new Uint8Array()),
     );
     const instance = await WebAssembly.instantiate(module, buildImports(module, calls, { tab, placeholder }));
     const wasm = (exports = instance.exports as unknown as Exports);
@@ -131,6 +134,7 @@ export async function instantiateObserver(
         },
         done: (job, bytes, status) => wasm.done(job, copyToModule(bytes), bytes.length, status),
         work: (words) => wasm.work(copyToModule(words), words.length),
+        search: (ask) => wasm.search(copyToModule(ask), ask.length),
         size: () => wasm.memory.buffer.byteLength,
         exports: instance.exports,
     };

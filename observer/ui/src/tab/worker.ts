@@ -1,18 +1,25 @@
-// The entry point of the static site's workers. The first message decides whether a worker runs the simulation or jobs.
+// The entry point of the static site's workers. The first message decides what a worker is used for.
 import type { SiteAssets } from './assets';
 import { runJob, type JobReply, type JobRequest } from './jobs';
+import { startSearcher, type SearchRequest } from './searcher';
 import { startSimulation, type Simulation, type SimulationListener } from './simulation';
 import { TurnStats } from './turns';
 
 export type ToWorker =
     | JobRequest
+    | SearchRequest
     | { kind: 'begin'; assets: SiteAssets }
     | { kind: 'join'; port: MessagePort }
     | { kind: 'data'; files: Record<string, Blob> }
     | { kind: 'hidden' }
     | { kind: 'seen' }
     | { kind: 'notebook'; joining: string; port: MessagePort };
-export type FromWorker = JobReply | { kind: 'trouble'; sentence: string } | { kind: 'noted' } | { kind: 'over' };
+export type FromWorker =
+    | JobReply
+    | { kind: 'found'; answer: Uint8Array }
+    | { kind: 'trouble'; sentence: string }
+    | { kind: 'noted' }
+    | { kind: 'over' };
 
 interface Scope {
     onmessage: ((event: MessageEvent<ToWorker>) => void) | null;
@@ -30,9 +37,14 @@ const listener: SimulationListener = {
     },
 };
 let simulation: Promise<Simulation> | undefined;
+let searcher: ReturnType<typeof startSearcher> | undefined;
 
 scope.onmessage = ({ data }) => {
     if (data.kind === 'work') void runJob(data, (answer) => scope.postMessage(answer));
+    else if (data.kind === 'search')
+        (searcher ??= startSearcher(data.modules))
+            .then((search) => scope.postMessage({ kind: 'found', answer: search(data.ask) }))
+            .catch(listener.onCrash);
     else if (data.kind === 'begin') {
         const stats = (scope.took = new TurnStats());
         simulation = startSimulation(

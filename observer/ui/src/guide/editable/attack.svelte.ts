@@ -16,7 +16,7 @@ export class Attack {
     /** Takes the parts in order, so that the result does not depend on which answer comes first. */
     async search(simulator: Simulator, plan: Plan): Promise<void> {
         const ask = (part: number): Promise<Attacked | undefined> => {
-            const asked = simulator.ask({ case: 'attack', value: { plan, part } }).then(({ attacked }) => attacked);
+            const asked = simulator.search({ case: 'attack', value: { plan, part } }).then(({ attacked }) => attacked);
             asked.catch(() => undefined); // A part that was asked for in advance may never be awaited.
             return asked;
         };
@@ -25,7 +25,7 @@ export class Attack {
         for (let part = 0, next = 1; waiting.length > 0 && best?.rank !== 0; part++) {
             const one = await waiting.shift();
             if (this.isStopped || !one) return;
-            while (waiting.length < 2 && next < one.parts) waiting.push(ask(next++));
+            while (waiting.length < simulator.searchWidth && next < one.parts) waiting.push(ask(next++));
             if (one.found && (!best || one.rank < best.rank)) best = one;
             this.runs += one.runs;
             this.progress = (part + 1) / one.parts;

@@ -10,7 +10,7 @@ export interface Case {
     outcome: Outcome;
 }
 
-const batchSize = 8; // The site has one worker, and a drag's picture waits for the batches before it.
+const largestBatch = 12; // A map that has been closed still finishes the batches that it has asked for.
 const gridSize = 40;
 const ascending = (times: Iterable<number>): number[] => [...new Set(times)].sort((a, b) => a - b);
 const isAlike = (a?: Outcome, b?: Outcome): boolean => a?.labels[0] === b?.labels[0] && a?.verdict === b?.verdict;
@@ -39,7 +39,7 @@ export class OutcomeMap {
     isDone = $state(false);
     failure = $state('');
     private readonly known: Record<number, Record<number, Outcome>> = {};
-    private isSearching = false;
+    private readonly refining = new Set<number>();
     private isClosed = false;
 
     /** The events of `picture` suggest where the outcome may change, unless the track is not one of time. */
@@ -53,10 +53,16 @@ export class OutcomeMap {
         const own = picture.plan && track.locate(picture.plan).node;
         const samplesOf = (nodes: number[]): Position[] =>
             nodes.flatMap((node) => listSamples(track, picture, node, usesEvents).map((at) => ({ node, at })));
-        void this.search(
-            samplesOf(track.nodes.filter((node) => node === own)),
-            samplesOf(track.nodes.filter((node) => node !== own)),
-        );
+        const [first, others] = [
+            track.nodes.filter((node) => node === own),
+            track.nodes.filter((node) => node !== own),
+        ];
+        /* The row in which the reader drags comes first. Its bisection needs few runs, so the others begin beside it. */
+        void this.search(async () => {
+            await this.judge(samplesOf(first));
+            await Promise.all([this.refine(first), this.judge(samplesOf(others)).then(() => this.refine(others))]);
+            this.isDone = true;
+        });
     }
 
     close(): void {
@@ -68,8 +74,9 @@ export class OutcomeMap {
         if (!row) return;
         row[at] = outcome;
         if (isAlike(this.rows[node]?.find(({ from, to }) => from <= at && at <= to)?.outcome, outcome)) return;
-        if (Object.keys(this.rows).length > 0) this.publish();
-        if (!this.isSearching) void this.search(this.listDoubts());
+        if (!this.rows[node]) return; // Its search will use the sample.
+        this.publish([node]);
+        void this.search(() => this.refine([node]));
     }
 
     private timesOf(node: number): number[] {
@@ -77,8 +84,8 @@ export class OutcomeMap {
     }
 
     /** The positions between two neighbors that disagree. Thirds need fewer round trips than halves. */
-    private listDoubts(): Position[] {
-        return (this.track.spots ? [] : this.track.nodes).flatMap((node) =>
+    private listDoubts(nodes: number[]): Position[] {
+        return (this.track.spots ? [] : nodes).flatMap((node) =>
             this.timesOf(node).flatMap((right, i, all) => {
                 const left = all[i - 1] ?? right;
                 if (isAlike(this.known[node]?.[left], this.known[node]?.[right])) return [];
@@ -89,33 +96,39 @@ export class OutcomeMap {
     }
 
     private async judge(waiting: Position[]): Promise<void> {
-        while (waiting.length > 0 && !this.isClosed) {
-            const batch = waiting.splice(0, batchSize);
-            const plans = batch.map(this.track.place);
-            const { outcomes } = await this.simulator.ask({ case: 'judge', value: { plans } });
-            for (const [i, { node, at }] of batch.entries())
-                Object.assign(this.known[node] ?? {}, { [at]: outcomes[i] });
-            this.runs += batch.length;
-        }
+        const { searchWidth } = this.simulator;
+        const size = Math.min(largestBatch, Math.ceil(waiting.length / searchWidth));
+        const work = async (): Promise<void> => {
+            while (waiting.length > 0 && !this.isClosed) {
+                const batch = waiting.splice(0, size);
+                const plans = batch.map(this.track.place);
+                const { outcomes } = await this.simulator.search({ case: 'judge', value: { plans } });
+                for (const [i, { node, at }] of batch.entries())
+                    Object.assign(this.known[node] ?? {}, { [at]: outcomes[i] });
+                this.runs += batch.length;
+            }
+        };
+        await Promise.all(Array.from({ length: searchWidth }, work));
     }
 
-    /** Shows the result after each stage, so the row in which the reader drags need not wait for the others. */
-    private async search(...stages: Position[][]): Promise<void> {
-        this.isSearching = true;
+    /** Finds every change of outcome in these rows, and then shows them. */
+    private async refine(nodes: number[]): Promise<void> {
+        const own = nodes.filter((node) => !this.refining.has(node));
+        for (const node of own) this.refining.add(node);
+        for (let doubts; (doubts = this.listDoubts(own)).length > 0 && !this.isClosed;) await this.judge(doubts);
+        for (const node of own) this.refining.delete(node);
+        this.publish(own);
+    }
+
+    private async search(steps: () => Promise<void>): Promise<void> {
         try {
-            for (let waiting of stages) {
-                for (; waiting.length > 0 && !this.isClosed; waiting = this.listDoubts())
-                    await Promise.all([this.judge(waiting), this.judge(waiting)]);
-                this.publish();
-            }
-            this.isDone = true;
+            await steps();
         } catch (error) {
             this.failure = error instanceof Error ? error.message : String(error);
         }
-        this.isSearching = false;
     }
 
-    private publish(): void {
+    private publish(nodes: number[]): void {
         const casesOf = (node: number): Case[] => {
             const cases: Case[] = [];
             for (const at of this.timesOf(node)) {
@@ -125,6 +138,6 @@ export class OutcomeMap {
             }
             return cases;
         };
-        this.rows = Object.fromEntries(this.track.nodes.map((node) => [node, casesOf(node)]));
+        this.rows = { ...this.rows, ...Object.fromEntries(nodes.map((node) => [node, casesOf(node)])) };
     }
 }
