@@ -26,7 +26,7 @@
         isolate: 'isolated',
     });
     const bars = $derived(
-        editor.plan.faults.flatMap((fault, index) =>
+        editor.simulated.plan.faults.flatMap((fault, index) =>
             fault.message || endOf(fault) <= 0 ? [] : { fault, index, box: faultBox(scale, fault) },
         ),
     );

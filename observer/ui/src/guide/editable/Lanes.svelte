@@ -20,6 +20,11 @@
         const slope = times.filter((at) => at >= fromMs && at <= toMs);
         return `${path(slope.map((at) => [scale.x(at), base - rise(at)]))}V${base}H${scale.x(Math.max(0, fromMs))}z`;
     }
+
+    /* Every heartbeat restarts a timer, so there can be hundreds, and they share two elements. */
+    const timers = $derived(boxesOf(scale, picture, Mark_Kind.TIMER).filter(({ mark }) => mark.toMs < Infinity));
+    const wedges = (expires: boolean): string =>
+        timers.map(({ mark }) => (mark.share >= 1 === expires ? wedge(mark) : '')).join('');
 </script>
 
 {#each boxesOf(scale, picture, Mark_Kind.BAND) as { mark, x, y, width }, i (i)}
@@ -35,9 +40,8 @@
         rx="3"
     />
 {/each}
-{#each boxesOf(scale, picture, Mark_Kind.TIMER).filter(({ mark }) => mark.toMs < Infinity) as { mark }, i (i)}
-    <path class="timer" class:expires={mark.share >= 1} d={wedge(mark)} />
-{/each}
+<path class="timer" d={wedges(false)} />
+<path class="timer expires" d={wedges(true)} />
 {#each stripes as { mark, x, y, width }, i (i)}
     <rect class="stripe {toneClass(mark.tone)}" {x} y={y + bandHeight - 3 - 4 * depthOf(mark, i)} {width} height="3" />
 {/each}

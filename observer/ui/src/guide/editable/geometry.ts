@@ -91,10 +91,13 @@ export class Space {
     }
 }
 
+const tenths = (value: number): number => Math.round(value * 10) / 10;
 export const path = (points: Point[]): string =>
-    points.length > 0 ? `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}` : '';
+    points.length > 0 ? `M${points.map(([x, y]) => `${tenths(x)} ${tenths(y)}`).join('L')}` : '';
 export const cross = ([x, y]: Point, r: number): string =>
     `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+export const circle = ([x, y]: Point, r: number): string =>
+    `${path([[x - r, y]])}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
 export const disk = ([x, y]: Point): string => `M${x} ${y - 3}a4 1.7 0 0 0 8 0a4 1.7 0 0 0 -8 0v6a4 1.7 0 0 0 8 0v-6`;
 
 export function arrowhead([[x1, y1], [x, y]]: Line, size: number): string {

@@ -1,7 +1,8 @@
 // Numbers and outcomes in words.
 import { Tone, Verdict, type Figure, type Outcome } from '../../wire/gen/edit_pb';
 
-export const formatCount = (n: number): string => Math.round(n).toLocaleString('en');
+const english = new Intl.NumberFormat('en');
+export const formatCount = (n: number): string => english.format(Math.round(n));
 export const formatMs = (ms: number): string => `${formatCount(ms)} ms`;
 export const withUnit = (value: number, unit: string): string =>
     `${formatCount(value)}${unit === '%' ? '' : ' '}${unit}`.trim();
