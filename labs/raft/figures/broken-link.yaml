@@ -1,4 +1,5 @@
 editable:
+  lanes: [{node: 1, name: A, label: Server A}, {node: 3, name: C, label: Server C}, {node: 2, name: B, label: Server B}]
   # C has the longest timeout, because the trouble ends as soon as C wins an election.
   lead_in:
     - {at_ms: -1190, do: set n1 election_ms_min=1100 election_ms_max=1100}
@@ -23,7 +24,7 @@ editable:
       choices:
         - {say: starts the next term at once, wrong: true}
         - {say: first asks whether a majority would vote for it, settings: [pre_vote=true]}
-  attack: {faults: [cut], most: 1, finds: [deposed]}
+  attack: {faults: [cut], nodes: [1], most: 1, finds: [deposed]}
   in_order: true
   challenges:
     - name: depose

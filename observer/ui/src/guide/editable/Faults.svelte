@@ -19,10 +19,11 @@
     let { editor, scale, now, hot, covers }: Props = $props();
 
     const id = $props.id();
+    const ends = $derived([0, -1].map((row) => editor.figure.lanes.at(row)?.name));
     const words: Record<string, string> = $derived({
         crash: editor.figure.shows.includes('power-cut') ? 'power cut' : 'crashed',
         pause: 'paused',
-        cut: editor.figure.cutsOneLink ? 'one link cut' : 'network cut',
+        cut: editor.figure.cutsOneLink ? `link ${ends.join('–')} cut` : 'network cut',
         isolate: 'isolated',
     });
     const bars = $derived(

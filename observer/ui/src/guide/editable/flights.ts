@@ -21,7 +21,7 @@ export interface Flight {
 function stopOf(scale: Scale, plan: Plan, { fate, blocker, from }: Arrow, [[, y1], [, y2]]: Line): number {
     const side = Math.sign(y2 - y1);
     const fault = fate === Arrow_Fate.BLOCKED ? plan.faults[blocker] : undefined;
-    if (fault?.kind === 'cut') return scale.gapY(fault.node) - side * 11;
+    if (fault?.kind === 'cut') return scale.figure.cutsOneLink ? y2 - side * 9 : scale.gapY(fault.node) - side * 11;
     if (fault) return fault.node === from ? y1 + side * 13 : y2 - side * 13;
     return y2 - side * (scale.pitch - bandHeight) * 0.3;
 }
