@@ -140,6 +140,10 @@ it('solves the Raft guide with the keyboard', async () => {
             const order = it.compareDocumentPosition(document.activeElement ?? it);
             return order === 0 ? '' : order & Node.DOCUMENT_POSITION_PRECEDING ? 'Tab' : 'Shift+Tab';
         });
+        if (control === '.run-diagram') {
+            const [, bottom] = await pointIn(figure.getByRole('list', { name: 'Keys' }), 0, 1);
+            expect.soft(bottom, 'the keys are in view').toBeLessThan(769);
+        }
         for (const word of keys.split(' ')) {
             const [key = '', times = 1] = word.replace(/Left|Right|Up|Down/, 'Arrow$&').split('*');
             for (let i = 0; i < Number(times); i++) await page.keyboard.press(key).then(() => planOf(figure));

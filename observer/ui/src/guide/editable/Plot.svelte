@@ -1,5 +1,6 @@
 <!-- The diagram with its controls and its map, which share one time axis. -->
 <script lang="ts">
+    import { flushSync } from 'svelte';
     import CaseMap from './CaseMap.svelte';
     import Diagram from './Diagram.svelte';
     import type { Editor } from './editor.svelte';
@@ -28,9 +29,10 @@
     const scale = $derived(new Scale(figure, first, paperWidth ?? Math.max(width, 280), room, horizon));
     let plot = $state<HTMLElement>();
 
-    /* The browser scrolls only until a part of the diagram is in view, but the reader also needs the verdict. */
+    /* The browser scrolls only until a part of the diagram is in view, but the reader needs the keys and the verdict. */
     function startKeys(): void {
-        showsKeys = true;
+        flushSync(() => (showsKeys = true));
+        plot?.querySelector('.run-keys')?.scrollIntoView({ block: 'nearest' });
         plot?.closest('.editable')?.querySelector('header')?.scrollIntoView({ block: 'nearest' });
     }
 </script>
@@ -114,6 +116,7 @@
         margin: 0;
     }
     kbd {
+        display: inline-block; /* The rest of the page hides its keys in a narrow window. */
         margin-right: 2px;
     }
 </style>
