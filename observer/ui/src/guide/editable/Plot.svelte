@@ -4,6 +4,7 @@
     import CaseMap from './CaseMap.svelte';
     import Diagram from './Diagram.svelte';
     import type { Editor } from './editor.svelte';
+    import { preventFlings } from './flings';
     import { listKeys } from './keys';
     import Legend from './Legend.svelte';
     import { offers } from './plan';
@@ -39,7 +40,13 @@
 
 <svelte:window bind:innerHeight={windowHeight} />
 
-<div class="run-plot" bind:this={plot} bind:clientWidth={width} style:--left="{scale.left * scale.zoom}px">
+<div
+    class="run-plot"
+    use:preventFlings
+    bind:this={plot}
+    bind:clientWidth={width}
+    style:--left="{scale.left * scale.zoom}px"
+>
     {#if paperWidth}<Diagram {editor} {scale} help="" onkeyboard={() => undefined} />
     {:else if width > 0}
         <Diagram {editor} {scale} help="{id}-keys" onkeyboard={startKeys} />
