@@ -343,7 +343,7 @@ async function guides() {
 
 const script = name => () => execFileSync(process.execPath, [join(root, 'tests/bench', name), 'site'], { stdio: 'inherit' });
 
-const parts = { home, search, visit, attention, guides, editable: () => measureEditableRuns(withFreshPage), controls: script('ui_controls.mjs'), path: script('path.mjs'), speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
+const parts = { home, search, visit, attention, guides, editable: () => measureEditableRuns(withFreshPage, words(process.env.ORRERY_BENCH_LABS, labsWith('figures'))), controls: script('ui_controls.mjs'), path: script('path.mjs'), speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

@@ -1,7 +1,7 @@
 // The part `editable` of bench_site.sh: drags, maps and attacks in every editable run of the static site.
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { labsWith, quantile, say } from './ui_observer.mjs';
+import { quantile, say } from './ui_observer.mjs';
 
 const moves = 40;
 
@@ -17,6 +17,16 @@ function watchMoves(run) {
     }).observe(run, { attributeFilter: ['data-plan'] });
 }
 
+/** Runs in the page. A locator would search the whole page, on the thread that is being timed. */
+function untilDrawn(run) {
+    return new Promise(done => {
+        const check = () => run.ariaBusy === 'false' && done(observer.disconnect());
+        const observer = new MutationObserver(check);
+        observer.observe(run, { attributeFilter: ['aria-busy'] });
+        check();
+    });
+}
+
 /** Runs in the page. Resolves with the time from the next release of the mouse until the selector matches. */
 function timeUntil(run, selector) {
     run.timing = new Promise(done => {
@@ -30,9 +40,10 @@ function timeUntil(run, selector) {
 }
 
 async function timeClick(run, selector, click) {
-    await run.evaluate(timeUntil, selector);
+    const element = await run.elementHandle(); // See untilDrawn().
+    await element.evaluate(timeUntil, selector);
     await click();
-    return run.evaluate(it => it.timing);
+    return element.evaluate(it => it.timing);
 }
 
 async function timeDrag(page, run, handle) {
@@ -40,10 +51,11 @@ async function timeDrag(page, run, handle) {
     const y = box.y + box.height / 2;
     await page.mouse.move(box.x + box.width / 2, y);
     await page.mouse.down();
-    await run.evaluate(watchMoves);
+    const element = await run.elementHandle();
+    await element.evaluate(watchMoves);
     for (let i = 0; i < moves; i++) {
         await page.mouse.move(diagram.x + diagram.width * (0.15 + (0.5 * i) / moves), y - (i % 2));
-        await run.and(page.locator('[aria-busy=false]')).waitFor();
+        await element.evaluate(untilDrawn);
     }
     await page.mouse.up();
     return run.evaluate(it => it.took);
@@ -61,30 +73,32 @@ async function measureFreeRun(page, run, name) {
     return timeDrag(page, run, run.locator('.outage:not(.fixed) .span').first());
 }
 
-async function measureRun(page, run, name) {
+async function measureRun(page, run, name, isFree) {
     await run.locator('.run-diagram').evaluate(it => it.scrollIntoView({ block: 'center', behavior: 'instant' }));
     const invitation = run.locator('.invitation rect');
-    const isFree = /break-it|what-if/.test(name);
     if (!isFree && (await invitation.count()) === 0) return;
     const took = await (isFree ? measureFreeRun(page, run, name) : timeDrag(page, run, invitation));
     if (took.length > 0) say(`${name}: from a pointer move to its picture, 95th percentile of ${took.length}`, quantile(took, 0.95), 'ms', 16);
 }
 
-export async function measureEditableRuns(withFreshPage) {
-    const has = (lab, figure) => existsSync(join(process.env.ORRERY_ROOT, 'labs', lab, 'figures', `${figure}.yaml`));
-    for (const lab of labsWith('figures').filter(lab => has(lab, 'what-if')))
+export async function measureEditableRuns(withFreshPage, labs) {
+    const pathOf = (lab, file = '') => join(process.env.ORRERY_ROOT, 'labs', lab, 'figures', file);
+    const has = (lab, figure) => existsSync(pathOf(lab, `${figure}.yaml`));
+    const hasRuns = lab => readdirSync(pathOf(lab)).some(file => /^editable:/m.test(readFileSync(pathOf(lab, file), 'utf8')));
+    for (const lab of labs.filter(hasRuns))
         await withFreshPage(async (page, served) => {
             await page.goto(`${served.address}#/guide/${lab}`);
             await page.locator('.run-diagram').first().waitFor();
             await page.waitForFunction(() => !document.querySelector('figure[aria-busy=true]'));
             for (const figure of await page.locator('figure[data-kind=editable]').all()) {
                 await figure.scrollIntoViewIfNeeded();
-                await measureRun(page, figure.locator('.editable'), `${lab}/${await figure.getAttribute('data-figure')}`);
+                const name = await figure.getAttribute('data-figure');
+                await measureRun(page, figure.locator('.editable'), `${lab}/${name}`, name === 'break-it' && has(lab, 'what-if'));
             }
             for (const figure of ['what-if', 'what-if-5'].filter(figure => has(lab, figure))) {
                 await page.goto('about:blank');
                 await page.goto(`${served.address}#/what-if/${lab}${figure === 'what-if' ? '' : '/5'}`);
-                await measureRun(page, page.locator('.editable'), `${lab}/${figure}`);
+                await measureRun(page, page.locator('.editable'), `${lab}/${figure}`, true);
             }
         });
 }

@@ -23,7 +23,7 @@ export async function stepToEnd(figure: Locator): Promise<void> {
     const steps = Number(await figure.locator('.narration').getAttribute('data-steps'));
     for (let step = Number(await figure.locator('.narration').getAttribute('data-step')); step < steps; step++) {
         const isAsked = (await choicesOf(figure).count()) > 0;
-        await (isAsked ? choicesOf(figure).first() : figure.getByRole('button', { name: 'Next' })).click();
+        await (isAsked ? choicesOf(figure).first() : figure.getByRole('button', { name: 'Next', exact: true })).click();
         await figure.locator(`.narration[data-step="${step + 1}"]`).waitFor();
     }
 }
