@@ -39,7 +39,7 @@ export class OutcomeMap {
     isDone = $state(false);
     failure = $state('');
     private readonly known: Record<number, Record<number, Outcome>> = {};
-    private readonly refining = new Set<number>();
+    private readonly isRefining: Record<number, boolean> = {};
     private isClosed = false;
 
     /** The events of `picture` suggest where the outcome may change, unless the track is not one of time. */
@@ -113,10 +113,10 @@ export class OutcomeMap {
 
     /** Finds every change of outcome in these rows, and then shows them. */
     private async refine(nodes: number[]): Promise<void> {
-        const own = nodes.filter((node) => !this.refining.has(node));
-        for (const node of own) this.refining.add(node);
+        const own = nodes.filter((node) => !this.isRefining[node]);
+        for (const node of own) this.isRefining[node] = true;
         for (let doubts; (doubts = this.listDoubts(own)).length > 0 && !this.isClosed;) await this.judge(doubts);
-        for (const node of own) this.refining.delete(node);
+        for (const node of own) this.isRefining[node] = false;
         this.publish(own);
     }
 
