@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 // ORRERY_SUITE selects the default or the extended tests. Both run if it is not set.
 const suite = process.env.ORRERY_SUITE;
 const defaultSuite = ['browser/page/smoke.test.ts', 'browser/labs/walk.test.ts'];
-const onlyExhaustive = ['browser/labs/all-challenges.test.ts', 'browser/labs/touch-and-keys.test.ts'];
+const onlyExhaustive = ['all-challenges', 'touch-and-keys', 'what-if-questions'].map(name => `browser/labs/${name}.test.ts`);
 
 /* The longest files start first, so that all workers finish at about the same time. */
 class LongestFirst extends BaseSequencer {

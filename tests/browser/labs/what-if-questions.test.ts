@@ -76,10 +76,7 @@ it('needs at most six gestures for at least seven of the eight questions', () =>
     expect(questions.filter(({ gestures }) => gestures.length <= 6).length).toBeGreaterThanOrEqual(7);
 });
 
-/* The extended suite has time only for the questions that need the most gestures. */
-const asked = questions.filter(({ gestures }) => process.env.ORRERY_SUITE !== 'extended' || gestures.length >= 3);
-
-it.each(asked)('shows what happens if $question', async ({ question, lab, gestures, answer }) => {
+it.each(questions)('shows what happens if $question', async ({ question, lab, gestures, answer }) => {
     const { page, complaints } = await open(browser, desk, 'light');
     await visit(page, own.address, `#/what-if/${lab}`);
     const main = page.getByRole('main');
