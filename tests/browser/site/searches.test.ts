@@ -10,7 +10,8 @@ const site = process.env.ORRERY_SITE ?? '';
 const route = '#/what-if/two-phase-commit';
 const own = await ownObserver();
 const browser = await browse();
-afterAll(() => browser.close());
+const served = await serve(site);
+afterAll(() => browser.close().finally(served.end));
 
 /** Crashes the coordinator, and then attacks a wrong rule. */
 async function search(page: Page) {
@@ -25,11 +26,10 @@ async function search(page: Page) {
 }
 
 it.runIf(site !== '')('finds the same map and the same attack as the installed program', async () => {
-    const served = await serve(site);
     const [here, there] = [await openPrivate(browser, desk, 'dark'), await openPrivate(browser, desk, 'dark')];
     await here.page.goto(served.address + route);
     await visit(there.page, own.address, route);
-    const found = await search(here.page).finally(served.end);
+    const found = await search(here.page);
     expect(found).toEqual(await search(there.page));
     expect(found.map).toMatch(/Coordinator: .*;.*;/i);
     expect(here.page.workers().length, 'a searcher runs beside the observer').toBeGreaterThan(1);
