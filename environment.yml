@@ -1,19 +1,23 @@
-# Everything that building Orrery needs, for users who cannot install system packages. See docs/install.md.
+# The tools and libraries that build Orrery and its tests, for systems whose own packages are too old or cannot
+# be installed. See docs/install.md.
 name: orrery
 channels: [conda-forge, nodefaults]
 dependencies:
+  - binutils
   - c-compiler
-  - cmake>=3.25
+  - cmake
+  - cmocka
+  - libhiredis
   - libprotobuf
   - libsodium
   - libutf8proc
-  - libuv>=1.44
+  - libuv
   - libwebsockets
   - libzip
   - lz4-c
   - ncurses
   - ninja
-  - nodejs>=18
+  - nodejs
   - pkg-config
   - protobuf-c
   - snappy

@@ -34,7 +34,7 @@ jobs:
         with:
           name: tests-debian-${{ matrix.debian }}-${{ matrix.suite }}
           path: |
-            build/tests*.log
+            build/tests.log
             build/artefacts
 
   packages:

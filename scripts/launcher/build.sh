@@ -1,8 +1,14 @@
 # Where and how it is built. Ninja decides what is to do; cmake runs only for a folder without a
 # build, when an option changes, or when ninja says so.
 
-# Sets `build`: build/ here, or where this folder is read-only, one in the user's cache.
+# Sets `build`, and selects the tools that the build in that folder uses.
 choose_build_folder() {
+    find_build_folder
+    use_environment
+}
+
+# Sets `build`: build/ here, or where this folder is read-only, one in the user's cache.
+find_build_folder() {
     build=$root/build
     if [ -d "$build" ] && [ -w "$build" ]; then return; fi
     if [ ! -e "$build" ] && [ -w "$root" ]; then
@@ -57,12 +63,18 @@ explain_failure() {
 
 # Whether the build in FOLDER already has these options. is_configured FOLDER CMAKE-OPTION...
 is_configured() {
-    local folder=$1 option
+    local folder=$1 option cached
     shift
     [ -f "$folder/build.ninja" ] || return 1
+    cached=$(sed -nE 's/^([A-Z_]+):[A-Z]+=/-D\1=/p' "$folder/CMakeCache.txt")
     for option in "$@"; do
-        sed -E 's/^([A-Z_]+):[A-Z]+=/-D\1=/' "$folder/CMakeCache.txt" | grep -xF -- "$option" >/dev/null || return 1
+        [[ $'\n'$cached$'\n' = *$'\n'"$option"$'\n'* ]] || return 1
     done
+}
+
+# Without its log, Ninja builds everything again.
+forget_configuration() { # FOLDER
+    [ ! -f "$1/CMakeCache.txt" ] || rm -rf "$1"/{CMakeCache.txt,CMakeFiles,build.ninja,.ninja_log,Makefile}
 }
 
 # configure_and_build FOLDER TARGETS CMAKE-OPTION...: 0, or 1 with the reason said.
@@ -78,7 +90,7 @@ configure_and_build() {
         grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$folder/CMakeCache.txt" &&
             grep -qxF CMAKE_GENERATOR:INTERNAL=Ninja "$folder/CMakeCache.txt"
     }; then
-        rm -rf "$folder"/{CMakeCache.txt,CMakeFiles,build.ninja,Makefile}
+        forget_configuration "$folder"
     fi
     if ! is_configured "$folder" "$@"; then
         need_room "$folder" "$@"
@@ -98,7 +110,8 @@ configure_and_build() {
 # The two programs, for use.
 build_program() {
     local first=no
-    if [ ! -x "$build/bin/orrery" ]; then
+    if [ ! -x "$build/bin/orrery" ] || environment_is_lost; then
+        need_new_tools # This comes first, because it can change `packages_to_run`.
         need_packages "be built" "$packages_to_run"
         first=yes
         say "Building Orrery in $build. The first build takes about two minutes on two cores."

@@ -8,10 +8,14 @@ report() { # STATE WHAT DETAIL
 }
 
 version_of() {
-    if debian_like && installed_by_debian "$1"; then
+    local version
+    version=$(installed_version "$1")
+    if [ -n "$version" ]; then
+        echo "$version"
+    elif [ -z "$environment" ] && debian_like && installed_by_debian "$1"; then
         dpkg-query -W -f '${Version}' "$1"
     else
-        echo "not from a package"
+        echo "found"
     fi
 }
 
@@ -84,19 +88,28 @@ report_ports() {
 
 run_doctor() {
     [ $# = 0 ] || refuse "doctor takes no arguments. Run ./orrery doctor"
+    choose_build_folder
+    local too_old
+    # Installing the other packages would not help, so they are not listed.
+    too_old=$(list_too_old)
+    if [ -n "$too_old" ]; then
+        echo "$too_old"
+        refuse "$(advice_for_old_tools)"
+    fi
     echo "To run:"
+    if [ -n "$environment" ]; then report ok "conda-forge tools" "$environment"; fi
     report_compiler
     report_packages "$packages_to_build" missing
     report_packages "$packages_of_texts" absent
     report_kernel
     report_ports
-    choose_build_folder
     report_folder "build folder" "$build"
     report_folder "state folder" "${XDG_STATE_HOME:-${HOME:-/}/.local/state}/orrery"
     report_folder "temporary files" "${TMPDIR:-/tmp}"
     echo
     if [ -x "$build/bin/orrery" ] && "$build/bin/orrery" doctor 2>/dev/null; then echo; fi
     echo "For the default tests:"
+    why_python_is_too_old
     report_packages "$packages_to_test$(browser_package)" absent
     echo
     echo "For the extended tests:"

@@ -83,6 +83,8 @@ run_package() {
     *) refuse "Orrery cannot be packaged for '${*:-$(uname -m)}'. Usage: ./orrery package [x86-64|arm64]" ;;
     esac
     choose_build_folder
+    [ -z "$environment" ] ||
+        refuse "the packages need the system's own libraries, but this build uses conda-forge's. Build them on Debian 12 or newer."
     need_packages "be packaged" "$packages_to_package"
     build_program
     build_portable "$processor" || exit 2

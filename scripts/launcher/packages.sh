@@ -25,7 +25,7 @@ libyaml-dev            module:yaml-0.1                   libyaml-devel         l
 libwebsockets-dev      module:libwebsockets              libwebsockets-devel   libwebsockets
 libwebsockets-evlib-uv plugin:libwebsockets-evlib_uv.so  libwebsockets         libwebsockets
 nodejs                 command:node                      nodejs                nodejs
-npm                    command:npm                       npm                   npm
+npm                    npm:                              npm                   npm
 '
 
 # A text for the tokenizer to learn from. Orrery runs without it, but the tests need it.
@@ -199,10 +199,20 @@ has_websockets_plugin() { # FILE
         ! grep -qs '^#define LWS_WITH_EVLIB_PLUGINS' "$(pkg-config --variable=includedir libwebsockets)/lws_config.h"
 }
 
+# WSL adds Windows' folders to the PATH, and the npm in those installs packages for Windows.
+has_linux_npm() {
+    local npm
+    while read -r npm; do
+        [ -e "${npm%/*}/node.exe" ] || [ -e "${npm%/*}/npm.cmd" ] || return 0
+    done < <(type -aP npm)
+    return 1
+}
+
 there_without_debian() {
     local what=${1%%:*} name=${1#*:}
     case $what in
     command) have "$name" ;;
+    npm) has_linux_npm ;;
     module) have pkg-config && pkg-config --exists "$name" ;;
     header) has_header "$name" ;;
     schema) have protoc && protoc -o /dev/null "google/protobuf/$name" 2>/dev/null ;;
@@ -236,7 +246,7 @@ can_be_root() {
 # Sets `packages_to_run`. It includes the optional text only where the launcher could install it.
 choose_packages() {
     packages_to_run=$packages_to_build
-    if debian_like && can_be_root && [ -z "${CONDA_PREFIX-}" ]; then packages_to_run+=$packages_of_texts; fi
+    if debian_like && can_be_root && [ -z "${CONDA_PREFIX-}$environment" ]; then packages_to_run+=$packages_of_texts; fi
 }
 
 # Prints the command that installs these Debian packages or their equivalents on this system. It fails
@@ -269,11 +279,18 @@ need_linux() {
     esac
 }
 
+# Sets `missing` to the packages in LIST that are still to be installed, after the versions have been checked.
+find_missing() { # LIST
+    if [[ $1 = *command:python3* ]]; then need_new_python; fi
+    need_new_tools
+    missing=$(missing_of "$1" | tr '\n' ' ')
+    missing=${missing% }
+}
+
 # need_packages WHAT LIST: has them, or gets them, or says how and ends.
 need_packages() {
-    local what=$1 missing
-    missing=$(missing_of "$2" | tr '\n' ' ')
-    missing=${missing% }
+    local what=$1 list=$2 missing
+    find_missing "$list"
     [ -n "$missing" ] || return 0
     local install without_root='Without root, use conda-forge or the tarball, as docs/install.md describes.'
     install=$(install_command "$missing") ||
@@ -282,16 +299,15 @@ need_packages() {
     say "To $what, Orrery needs these missing packages: $missing"
     can_be_root || refuse "sudo is not available. Ask an administrator to run '$install'. $without_root"
     [ "$(id -u)" = 0 ] || install="sudo $install"
-    if [ "$yes" != yes ]; then
-        [ -t 0 ] || refuse "run '$install', or add --yes to let Orrery install them. $without_root"
-        local answer
-        read -r -p "Install them now? [Y/n] " answer
-        case $answer in
-        '' | y | Y | yes) ;;
-        *) refuse "Orrery cannot continue without these packages. To install them later, run: $install" ;;
-        esac
+    user_agrees || refuse "run '$install', or add --yes to let Orrery install them. $without_root"
+    as_root true || refuse "sudo did not give you root access. Ask an administrator to run '${install#sudo }'. $without_root"
+    if [ -z "${package_lists-}" ]; then
+        # A new system has no package lists, so its versions and its name for the browser are known only now.
+        package_lists=complete
+        run_apt update -o APT::Update::Error-Mode=any >&2 || package_lists=incomplete
+        find_missing "${list/chromium-headless-shell browser:/$(browser_package)}"
     fi
-    install_packages "$missing" "$install"
+    [ -z "$missing" ] || install_packages "$missing"
 }
 
 # need_jars WHAT POM FOLDER installs Java, and copies the libraries that the POM pins into FOLDER.
@@ -320,14 +336,26 @@ need_unpacked() {
     mv "$3.part" "$3"
 }
 
-install_packages() {
-    local as=()
-    [ "$(id -u)" = 0 ] || as=(sudo)
-    local -a apt=("${as[@]+"${as[@]}"}" env DEBIAN_FRONTEND=noninteractive apt-get)
+as_root() { # COMMAND...
+    if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# The messages are in English, so that install_packages can read them.
+run_apt() { # COMMAND ARGUMENT...
+    as_root env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get "$1" -q "${@:2}"
+}
+
+install_packages() { # PACKAGES
+    local log=$build/apt.log unknown
     # shellcheck disable=SC2086
-    {
-        { [ -n "${package_lists_updated-}" ] || "${apt[@]}" update -q >&2; } &&
-            package_lists_updated=yes &&
-            "${apt[@]}" install -q -y --no-install-recommends $1 >&2
-    } || refuse "the packages could not be fetched or installed (see above). Check your network connection. To install them yourself, run: $2"
+    run_apt install -y --no-install-recommends $1 2>&1 | tee "$log" >&2 && return
+    unknown=$(sed -nE "s/^E: (Unable to locate package |Package ')([^' ]+).*/\2/p" "$log" | paste -sd ' ')
+    if [ -n "$unknown" ] && [ "$package_lists" = complete ]; then
+        refuse "this system's package archive does not have $unknown. Install that software in another way, or see docs/install.md for the supported systems."
+    elif [ -n "$unknown" ]; then
+        refuse "apt did not find $unknown, but it could not update all of its package lists either (see above). Make 'apt-get update' succeed, then try again."
+    elif grep -q '^E: Failed to fetch' "$log"; then
+        refuse "apt could not download the packages (see above). Check your network connection, then try again."
+    fi
+    refuse "apt could not install the packages (see above). Fix that error, then try again."
 }

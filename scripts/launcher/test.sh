@@ -21,7 +21,7 @@ build_with_tests() { # TARGETS
 install_for_tests() {
     need_packages "be tested" "$packages_to_build$packages_of_texts$packages_to_test$(browser_package)"
     if needed linters; then need_packages "be linted" "$packages_to_lint"; fi
-    if needed 'sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
+    if needed 'clang|sanitize:.*'; then need_packages "be tested with sanitizers" "$packages_to_sanitize$(fuzz_runtime_package)"; fi
     if needed 'site|tab|wasi'; then need_packages_of_site; fi
     if needed site; then need_firefox; fi
     if needed webkit; then need_packages "be tested in WebKit" "$packages_of_webkit"; fi
@@ -55,49 +55,56 @@ build_webassembly() {
     if needed site; then XDG_CACHE_HOME=$build/cache build_site || return; fi
 }
 
-# Clang builds the fuzzers and the sanitized tests, which also shows that a seed does not depend on the compiler.
-build_sanitized() {
-    if needed 'sanitize:.*'; then
-        say "Building with the address and undefined-behavior sanitizers."
+# The runner calls this for each of its FURTHER_BUILDS, while the first tests run. run_build NAME NEED...
+run_build() {
+    local name=$1 build=$ORRERY_BUILD needs
+    needs=$(printf '%s\n' "${@:2}")
+    case $name in
+    webassembly) build_webassembly ;;
+    portable) build_portable "$(uname -m)" ;;
+    sanitize) # Using Clang here also shows that a seed does not depend on the compiler.
         CC=clang configure_and_build "$build/sanitize" "programs $(needed_targets sanitize)" "${sanitized[@]}" \
-            -DORRERY_FUZZ=ON -DORRERY_SANITIZE=address || return
-    fi
-    if needed 'thread:.*'; then
-        say "Building with the thread sanitizer."
+            -DORRERY_FUZZ=ON -DORRERY_SANITIZE=address
+        ;;
+    thread)
         configure_and_build "$build/thread" "$(needed_targets thread)" "${sanitized[@]}" \
-            -DORRERY_SANITIZE=thread '-DORRERY_UNIT_LINKS=toy;node_runtime' -DORRERY_ONLY=teller || return
-    fi
+            -DORRERY_SANITIZE=thread '-DORRERY_UNIT_LINKS=toy;node_runtime' -DORRERY_ONLY=teller
+        ;;
+    esac
 }
 
 build_for_tests() {
-    local status=0 webassembly
     build_with_tests "$(needed_targets release)" || return
     if needed page; then copy_page_tests; fi
-    if needed tarballs; then { (run_package x86-64) && (run_package arm64); } || return; fi
-    # These builds have downloads and long steps that use one processor, so two run at a time.
-    build_webassembly >"$build/webassembly.log" 2>&1 &
-    webassembly=$!
-    if needed portable; then build_portable "$(uname -m)" || status=1; fi
-    build_sanitized || status=1
-    if needed 'site|tab'; then say "Building for WebAssembly."; fi
-    wait "$webassembly" || {
-        grep -v '^building: ' "$build/webassembly.log" >&2
-        status=1
-    }
-    return "$status"
+    if needed tarballs; then (run_package x86-64) && (run_package arm64); fi
+}
+
+# Distributions compile Python with profile-guided optimization. One from a version manager such as pyenv is about a
+# third slower and takes twice as long to start, which adds minutes. Sets `python`.
+choose_python() {
+    python=python3
+    [ -x /usr/bin/python3 ] && [ -z "$(PATH=/usr/bin:$PATH why_python_is_too_old)" ] || return 0
+    python=/usr/bin/python3
+    mkdir -p "$build/python" && ln -sf "$python" "$build/python/" && PATH=$build/python:$PATH
 }
 
 run_tests() {
-    local needs word
-    local -a runner=(python3 -B "$root/scripts/testing/main.py")
+    local needs word python
+    if [ "${1-}" = --build ]; then
+        run_build "${@:2}" || exit 1
+        return
+    fi
     choose_build_folder
     need_packages "be tested" 'python3 command:python3'
+    choose_python
+    local -a runner=("$python" -B "$root/scripts/testing/main.py")
     export ORRERY_ROOT=$root ORRERY_BUILD=$build ORRERY_BIN=$build/bin ORRERY_ARTEFACTS=$build/artefacts
     for word in "$@"; do
         case $word in -h | --help | --list) exec "${runner[@]}" "$@" ;; esac
     done
     needs=$("${runner[@]}" --needs "$@") || exit
     install_for_tests
+    SECONDS=0
     build_for_tests || {
         printf '\n0 passed, 1 failed\n'
         exit 1
@@ -105,5 +112,5 @@ run_tests() {
     mkdir -p "$ORRERY_ARTEFACTS"
     # Each test has a private cache folder, where Go would compile its standard library again.
     export GOCACHE=$build/runtimes/go-cache
-    ORRERY_CHROMIUM=${ORRERY_CHROMIUM:-$(find_browser)} exec "${runner[@]}" "$@"
+    ORRERY_CHROMIUM=${ORRERY_CHROMIUM:-$(find_browser)} exec "${runner[@]}" --build-seconds "$SECONDS" "$@"
 }

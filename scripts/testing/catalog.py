@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 KINDS = {
+    "build": "the further builds that these tests need",
     "tidy": "layering, file sizes, formatting and linters",
     "unit": "single modules",
     "script": "protocol transcripts",
@@ -61,6 +62,7 @@ EXAMPLES = {"heartbeat", "raft", "wal"}
 # These protocols run only around a user's program, so tests/programs simulates them.
 NEED_A_PROGRAM = {"external", "service", "workload"}
 
+RUN_NO_CLUSTER = {"launcher/test_launcher.sh", "launcher/test_line_endings.sh"}
 QUICK_TIDY_CHECKS = "walls layers loop words clocks lengths waits pipes protos docs older symbols tables maths"
 SLOW_TIDY_CHECKS = "c page prettier headers format shell python types"
 THREADED_UNITS = re.compile(r"test_(loop|ring|disk)(_|$)")
@@ -75,6 +77,9 @@ TASK_VARIANTS_IN_CI = 4
 SANDBOX_ON_REAL_PROCESSES_IN_CI = "rate-limiting"
 # Every chapter is simulated, and every walkthrough runs on real processes. These labs' chapters run there too.
 CHAPTERS_ON_REAL_PROCESSES_IN_CI = {*EXAMPLES, "producer-acks"}
+# The builds that run beside the first tests (see run_build in test.sh), and the needs that each one meets. The
+# sanitizer build comes last, because it can use any number of processors while the other work ends.
+FURTHER_BUILDS = {"webassembly": {"site", "tab"}, "portable": {"portable"}, "thread": {"thread"}, "sanitize": {"sanitize"}}
 
 
 class Suite(enum.Enum):
@@ -89,6 +94,7 @@ class Suite(enum.Enum):
 class Load(enum.Enum):
     """How a test uses the machine, which decides what may run beside it."""
 
+    BUILDS = enum.auto()  # Not a test, but a build that some tests wait for.
     COMPILES = enum.auto()
     COMPUTES = enum.auto()  # Its result does not depend on real time.
     LINTS = enum.auto()  # It only computes and has no deadline, so it can wait for a processor as long as necessary.
@@ -99,7 +105,7 @@ class Load(enum.Enum):
 
     @property
     def is_real_time(self) -> bool:
-        return self not in (Load.COMPILES, Load.COMPUTES, Load.LINTS)
+        return self not in (Load.BUILDS, Load.COMPILES, Load.COMPUTES, Load.LINTS)
 
 
 class Report(enum.Enum):
@@ -114,16 +120,23 @@ class Test:
     command: list[str | Path]
     suite: Suite
     load: Load = Load.COMPUTES
-    needs: tuple[str, ...] = ()  # For test.sh to prepare: "BUILD:TARGET", or a group of packages.
+    needs: tuple[str, ...] = ()  # For test.sh to prepare: "BUILD", "BUILD:TARGET", or a group of packages.
     report: Report = Report.EXIT_CODE
     exit_code: int = 0
     same_lines_as: list[str | Path] | None = None  # Another command, which must print the same lines.
+    rerun_as: str = ""  # A build is repeated by running a test that needs it.
     folder: Path | None = None
     environment: dict[str, str] = dataclasses.field(default_factory=dict)
 
     @property
     def kind(self) -> str:
         return self.name.split("/")[0]
+
+    @property
+    def builds(self) -> set[str]:
+        """The names of the builds that must have succeeded before this test starts."""
+        needs = {need.partition(":")[0] for need in self.needs}
+        return {f"build/{name}" for name, met in FURTHER_BUILDS.items() if needs & met}
 
 
 def suite_of(name: str) -> Suite:
@@ -159,7 +172,7 @@ class Catalog:
         """Longer tests come first, so that no processor is idle at the end."""
         return [
             *self.tidy(),
-            *self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("portable",)),
+            *self.launcher(),
             *self.scripts("container", Load.WAITS, Suite.EXTENDED, ("containers",)),
             *self.manifests(),
             *self.scripts("engines", Load.HEAVY, Suite.ENGINES, ("containers", "engines")),
@@ -190,6 +203,14 @@ class Catalog:
             *self.transcripts(),
         ]
 
+    def builds_for(self, tests: list[Test]) -> Iterator[Test]:
+        needs = sorted({need for test in tests for need in test.needs})
+        for name in FURTHER_BUILDS:
+            waiting = [test.name for test in tests if f"build/{name}" in test.builds]
+            if waiting:
+                command: list[str | Path] = [self.root / "orrery", "test", "--build", name, *needs]
+                yield Test(f"build/{name}", command, Suite.BY_NAME, Load.BUILDS, rerun_as=waiting[0])
+
     def programs(self, kind: str, load: Load = Load.COMPUTES) -> Iterator[Test]:
         for source in self.find(f"tests/{kind}/**/test_*.c"):
             name, target = f"{kind}/{source.stem}", f"{kind}_{source.stem}"
@@ -199,6 +220,10 @@ class Catalog:
         for script in self.find(f"tests/{kind}/test_*.sh"):
             name = f"{kind}/{script.name}"
             yield Test(name, ["bash", script], suite or suite_of(name), load, needs, Report.LINES)
+
+    def launcher(self) -> Iterator[Test]:
+        for test in self.scripts("launcher", Load.HEAVY, Suite.EXTENDED, ("portable",)):
+            yield dataclasses.replace(test, load=Load.COMPILES, needs=("clang",)) if test.name in RUN_NO_CLUSTER else test
 
     def manifests(self) -> Iterator[Test]:
         for script in self.find("tests/container/manifests.py"):
@@ -277,6 +302,9 @@ class Catalog:
             for part, suite, seeds in (("first", first, NARRATION_SEEDS), ("more", Suite.EXTENDED, NARRATION_SEEDS_IN_CI)):
                 command = [*audit, protocol, "--seeds", str(seeds), "--shrink"]
                 yield Test(f"sim/narration/{protocol}/{part}-seeds", command, suite, needs=("release:narration_player",))
+        for script in self.find("tests/stories/audit.py"):
+            command = [sys.executable, "-B", script, self.build / "tests/story_player"]
+            yield Test("sim/stories", command, Suite.DEFAULT, needs=("release:story_player",))
 
     def own_nodes(self) -> Iterator[Test]:
         for script in self.find("tests/programs/check.py"):
@@ -360,7 +388,7 @@ class Catalog:
             yield from play(f"{lab}/chapter/{file.stem}", lab, f"--chapter={file.stem}", real_in_ci=lab in CHAPTERS_ON_REAL_PROCESSES_IN_CI)
         for script in self.find("tests/labs/guides.py"):
             yield Test("labs/guide-rules", [sys.executable, "-B", script], Suite.DEFAULT)
-            for guide in (folder.parent.name for folder in self.find("labs/*/figures")):
+            for guide in (folder.name for folder in self.find("labs/*") if folder.is_dir()):
                 yield Test(f"labs/{guide}/guide", [sys.executable, "-B", script, guide], Suite.DEFAULT)
         for file in self.find("labs/*/tasks/*.yaml"):
             task = f"{file.parents[1].name}/{file.stem}"
@@ -391,6 +419,8 @@ class Catalog:
             yield Test("labs/gradebook", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/files.py"):
             yield Test("labs/users-files", [sys.executable, "-B", script], Suite.DEFAULT)
+        for script in self.find("tests/labs/ending.py"):
+            yield Test("labs/ending", [sys.executable, "-B", script], Suite.DEFAULT)
         for script in self.find("tests/labs/downloads.py"):
             yield Test("labs/downloads/first-seeds", [sys.executable, "-B", script], Suite.DEFAULT)
             yield Test("labs/downloads/more-seeds", [sys.executable, "-B", script, "300"], Suite.EXTENDED)
@@ -429,14 +459,15 @@ class Catalog:
 
         def vitest(name: str, suite: Suite, in_browser: bool, *files: str) -> Test:
             config = ["--config", "vitest.browser.config.ts"] if in_browser else []
-            # Vitest fails if a worker is silent for a minute, which a WebAssembly lab can be at a low priority.
-            load = Load.COMPILES if suite == Suite.EXTENDED else Load.COMPUTES
+            load = Load.COMPUTES
+            if in_browser:  # The default suite's few files leave time for the tests that only compute.
+                load = Load.HEAVY if suite == Suite.DEFAULT else Load.BROWSES
             needs = ("page", "site") if suite == Suite.EXTENDED or (in_browser and suite != Suite.DEFAULT) else ("page",)
             return Test(
                 f"browser/{name}",
                 [tools / "vitest", "run", *config, *files],
                 suite,
-                Load.BROWSES if in_browser else load,
+                load,
                 (*needs, "model") if name.endswith(("real-model.test.ts", "-extended", "all-puzzles")) else needs,
                 Report.VITEST,
                 folder=page,
@@ -455,6 +486,7 @@ class Catalog:
         yield vitest("all-challenges", Suite.EXHAUSTIVE, True, "browser/labs/all-challenges.test.ts")
         yield vitest("all-chapters", Suite.EXHAUSTIVE, True, "browser/labs/labs-chapters.test.ts")
         yield vitest("all-gestures", Suite.EXHAUSTIVE, True, "browser/labs/touch-and-keys.test.ts", "browser/labs/what-if-questions.test.ts")
+        yield vitest("all-screens", Suite.EXHAUSTIVE, True, "browser/labs/labs-small.test.ts")
         yield vitest("all-sandboxes", Suite.EXHAUSTIVE, True, "browser/labs/sandboxes.test.ts")
         yield vitest("all-puzzles", Suite.EXHAUSTIVE, True, "browser/labs/by-hand.test.ts", "browser/site/real-model.test.ts")
         for script in self.find("tests/browser/site/webkit.py"):

@@ -14,6 +14,7 @@ import tempfile
 import threading
 import time
 from pathlib import Path
+from typing import Any
 
 from catalog import Load, Report, Test
 
@@ -21,6 +22,8 @@ HANG_SECONDS = 3300  # Only ends a test that hangs. No test is expected to come 
 MARK = "ORRERY_TEST_RUN"
 MEMORY_FOLDER = "/dev/shm"
 MEMORY_FOLDER_BYTES_MIN = 2**30  # A container's folder may hold only 64 MB.
+# Tests in real time get a processor first, and those that compile must not miss their deadlines beside a build.
+NICENESS = {Load.COMPILES: 5, Load.COMPUTES: 15, Load.LINTS: 15, Load.BUILDS: 15}
 
 
 @dataclasses.dataclass
@@ -39,6 +42,7 @@ class Result:
     seconds: float
     cpu_seconds: float
     scratch: Path  # Kept only if the test failed.
+    file_seconds: dict[str, float]  # The time of each file, if the test is a run of Vitest.
 
 
 def cases_from_lines(test: Test, output: str) -> list[Case]:
@@ -62,11 +66,18 @@ def cases_from_success(test: Test, output: str) -> list[Case]:
     return cases
 
 
-def cases_from_vitest(report: Path) -> list[Case]:
-    cases = []
+def read_vitest_files(report: Path) -> dict[str, Any]:
+    """Returns the results of each test file, by the name that reruns the file."""
+    files = {}
     for file in json.loads(report.read_text())["testResults"] if report.exists() else []:
         path = Path(file["name"])
-        name = f"browser/{path.name}" if path.parent.parent.name == "browser" else f"browser/units/{path.name}"
+        files[f"browser/{path.name}" if path.parent.parent.name == "browser" else f"browser/units/{path.name}"] = file
+    return files
+
+
+def cases_from_vitest(files: dict[str, Any]) -> list[Case]:
+    cases = []
+    for name, file in files.items():
         for case in file["assertionResults"]:
             title = case["fullName"].strip()
             status = case["status"] if case["status"] in ("passed", "failed") else "skipped"
@@ -119,11 +130,9 @@ class Executor:
         """Returns the exit code, the output and the processor time."""
         private = {name: str(scratch) for name in ("TMPDIR", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "XDG_CACHE_HOME")}
         environment = {**self.environment, **test.environment, **private, MARK: self.mark + test.name}
-        # Tests in real time run beside those that only compute, and must get a processor first.
-        priority = ["env"] if test.load.is_real_time else ["nice", "-n", "15"]
         with open(scratch / "output", "w+", errors="replace") as output:
             process = subprocess.Popen(
-                [*priority, *command],
+                ["nice", "-n", str(NICENESS.get(test.load, 0)), *command],
                 cwd=test.folder or scratch,
                 env=environment,
                 stdin=subprocess.DEVNULL,
@@ -157,20 +166,22 @@ class Executor:
                 problem = f"printed other lines than {shlex.join(map(str, test.same_lines_as))}"
                 output = "\n".join(difflib.unified_diff(expected.splitlines(), output.splitlines(), lineterm=""))
 
+        vitest_files = read_vitest_files(scratch / "vitest.json")
         if test.report == Report.LINES:
             cases = cases_from_lines(test, output)
         elif test.report == Report.VITEST:
-            cases = cases_from_vitest(scratch / "vitest.json")
+            cases = cases_from_vitest(vitest_files)
             cases = [case for case in cases if not self.only_case or case.status != "skipped"]
         else:
             cases = [] if problem else cases_from_success(test, output)
         failed = any(case.status == "failed" for case in cases)
         if not failed and (problem or not cases):
             details = f"{output}\n{shlex.join(map(str, command))}\n{problem or 'reported no test case'}"
-            cases.append(Case(test.name, "failed", [test.name], details))
+            cases.append(Case(test.name, "failed", [test.rerun_as or test.name], details))
         elif not failed:
             shutil.rmtree(scratch, ignore_errors=True)
-        return Result(test, cases, started, time.monotonic() - started, cpu_seconds, scratch)
+        file_seconds = {name: (file["endTime"] - file["startTime"]) / 1000 for name, file in vitest_files.items()}
+        return Result(test, cases, started, time.monotonic() - started, cpu_seconds, scratch, file_seconds)
 
     def marked_processes(self) -> dict[int, str]:
         """Finds the tests' processes by their environment, because an orphan has a new parent."""

@@ -20,6 +20,7 @@ DETAIL_LINES_MAX = 80
 SUITES = [suite.value for suite in Suite if suite != Suite.BY_NAME]
 PROCESSORS = len(os.sched_getaffinity(0))
 AT_ONCE = {
+    Load.BUILDS: 1,
     Load.COMPILES: PROCESSORS,
     Load.LINTS: PROCESSORS,
     Load.BROWSES: 1,
@@ -28,6 +29,15 @@ AT_ONCE = {
     Load.HEAVY: 1,
     Load.TIMED_SCENES: 3 * PROCESSORS,
 }
+# Each phase waits for the foreground loads of the previous one, while background loads use whatever time is left. The
+# tests that only compute are saved for the phases that leave the most, and beside Chromium they would miss their deadlines.
+PHASES: tuple[tuple[list[Load], list[Load]], ...] = (
+    ([Load.BUILDS, Load.COMPILES], []),
+    ([Load.BROWSES], [Load.LINTS]),
+    ([Load.HEAVY], [Load.COMPUTES]),
+    ([Load.WAITS], []),
+    ([Load.TIMED_SCENES], []),
+)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -43,6 +53,7 @@ def parser() -> argparse.ArgumentParser:
     options.add_argument("--case", metavar="TEXT", help="in a .test.ts file, run only the cases with this title")
     options.add_argument("--seed", type=int, default=DEFAULT_SEED, help="seed for runs that do not set their own")
     options.add_argument("--needs", action="store_true", help=argparse.SUPPRESS)  # For test.sh.
+    options.add_argument("--build-seconds", type=int, default=0, help=argparse.SUPPRESS)  # For test.sh.
     return options
 
 
@@ -95,6 +106,7 @@ class Reporter:
         self.lock = threading.Lock()
         self.stalls = StallMeter()
         self.stalls.start()
+        self.started = time.monotonic()
 
     def say(self, text: str) -> None:
         print(f"\r\033[K{text}" if sys.stdout.isatty() else text, flush=True)
@@ -122,8 +134,11 @@ class Reporter:
             note += f"\nThe machine stalled for at most {self.stalls.longest_since(result.started) * 1000:.0f} ms."
         with self.lock:
             self.results.append(result)
-            self.log.write(f"{test.name} {result.seconds:.1f} s, {result.cpu_seconds:.1f} s of processor time\n")
-            self.add_cases(result.cases, note)
+            times = f"{result.seconds:.1f} s, {result.cpu_seconds:.1f} s of processor time"
+            self.log.write(f"{test.name} {times}, started at {result.started - self.started:.0f} s\n")
+            self.log.writelines(f"{file} {seconds:.1f} s\n" for file, seconds in result.file_seconds.items())
+            if test.load != Load.BUILDS or has_failed(result.cases):  # A build is not counted as a passed test.
+                self.add_cases(result.cases, note)
             self.remaining[test.kind] -= 1
             if not self.remaining[test.kind]:
                 cases = [case for done in self.results if done.test.kind == test.kind for case in done.cases]
@@ -132,7 +147,8 @@ class Reporter:
             if sys.stdout.isatty():
                 print(f"\r\033[K{sum(self.remaining.values())} to go", end="", flush=True)
 
-    def finish(self, seconds: float, left_out_extended: bool) -> None:
+    def finish(self, left_out_extended: bool) -> None:
+        seconds = time.monotonic() - self.started
         counts = collections.Counter(case.status for case in self.cases)
         self.say(f"\nThe tests took {seconds:.0f} s. Every test and its time is listed in {self.log.name}")
         failures = dict.fromkeys(self.rerun_command(case) for case in self.cases if case.status == "failed")
@@ -149,33 +165,39 @@ def has_failed(cases: list[Case]) -> bool:
 
 
 def run_all(tests: list[Test], executor: Executor, reporter: Reporter) -> None:
-    def run(test: Test) -> None:
+    passed: dict[str, Future[bool]] = {}
+
+    def run(test: Test) -> bool:
+        if not all(passed[build].result() for build in test.builds) or executor.stopped:
+            return False
+        result = executor.run(test)
         if not executor.stopped:
-            result = executor.run(test)
-            if not executor.stopped:
-                reporter.add(result)
+            reporter.add(result)
+        return not has_failed(result.cases)
 
-    def start(load: Load) -> list[Future[None]]:
+    def start(load: Load) -> list[Future[bool]]:
         pool = ThreadPoolExecutor(AT_ONCE[load])
-        return [pool.submit(run, test) for test in tests if test.load == load]
+        # A test that waits for a build occupies a thread, so it comes last.
+        queue = sorted((test for test in tests if test.load == load), key=lambda test: load == Load.COMPILES and bool(test.builds))
+        futures = {test.name: pool.submit(run, test) for test in queue}
+        passed.update(futures)
+        return list(futures.values())
 
-    # The tests of one load wait for the previous load, while background tests fill their idle time. The tests that
-    # only compute are saved for the loads that leave the most, and beside Chromium they would miss their deadlines.
-    background = {Load.BROWSES: Load.LINTS, Load.HEAVY: Load.COMPUTES}
-    futures = []
-    for load in (Load.COMPILES, Load.BROWSES, Load.HEAVY, Load.WAITS, Load.TIMED_SCENES):
-        foreground = start(load)
-        futures += foreground + (start(background[load]) if load in background else [])
-        wait(foreground)
-    for future in futures:
+    for foreground, background in PHASES:
+        futures = [future for load in foreground for future in start(load)]
+        for load in background:
+            start(load)
+        wait(futures)
+    for future in passed.values():
         future.result()
 
 
 def main() -> int:
     root, build = Path(os.environ["ORRERY_ROOT"]), Path(os.environ["ORRERY_BUILD"])
+    catalog = Catalog(root, build)
     options = parser().parse_intermixed_args()
     try:
-        tests = choose(Catalog(root, build).tests(), options.names)
+        tests = choose(catalog.tests(), options.names)
         if options.case and any(test.suite != Suite.BY_NAME or test.report != Report.VITEST for test in tests):
             raise ValueError("--case works only with the name of a .test.ts file, such as browser/walk.test.ts.")
         if options.seed < 1:
@@ -189,11 +211,12 @@ def main() -> int:
         return 0
 
     print(f"Running the tests with seed {options.seed}.", flush=True)
-    started = time.monotonic()
     # The user's settings must not make a test open a browser or listen on another address.
     page_settings = dict.fromkeys(("BROWSER", "ORRERY_HOST", "ORRERY_URL", "ORRERY_FIRST_PORT"), "")
     executor = Executor({**os.environ, **page_settings, "ORRERY_SEED": str(options.seed)}, options.case)
+    tests = [*catalog.builds_for(tests), *tests]
     reporter = Reporter(tests, options.seed, build / "tests.log")
+    reporter.log.write(f"build/release {options.build_seconds} s\n")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         run_all(tests, executor, reporter)
@@ -202,7 +225,7 @@ def main() -> int:
         executor.end_leftover_processes()
         return 130
     reporter.add_cases(executor.end_leftover_processes())
-    reporter.finish(time.monotonic() - started, not options.names)
+    reporter.finish(not options.names)
     return 1 if has_failed(reporter.cases) else 0
 
 

@@ -32,8 +32,8 @@ expect() {
 house() {
     mkdir -p "$1/proto" "$1/tests"
     cp -r "$root/orrery" "$root/scripts" "$1/"
-    cat >"$1/CMakeLists.txt" <<'CMAKE'
-cmake_minimum_required(VERSION 3.25)
+    grep '^cmake_minimum_required' "$root/CMakeLists.txt" >"$1/CMakeLists.txt"
+    cat >>"$1/CMakeLists.txt" <<'CMAKE'
 project(small VERSION 1 LANGUAGES C)
 add_executable(orrery main.c)
 set_target_properties(orrery PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
@@ -73,11 +73,23 @@ STUB
     stub "$1" pkg-config <<'STUB'
 exit 1
 STUB
-    stub "$1" apt-get <<'STUB'
-echo "E: the archive cannot be reached" >&2
-exit 100
-STUB
+    stub "$1" apt-cache </dev/null
+    stub "$1" sudo <<<'exec "$@"'
+    stub_apt "$1" 100 'E: Failed to fetch libsodium-dev.deb  Temporary failure resolving the archive'
 }
+
+stub_apt() { # DIR EXIT-CODE-OF-UPDATE ERROR-OF-INSTALL
+    stub "$1" apt-get <<<"[ \$1 != update ] || exit $2; echo \"$3\" >&2; exit 100"
+}
+
+link_tools() { # DIR NAME...
+    local tool
+    mkdir -p "$1"
+    for tool in "${@:2}"; do ln -sf "$(type -P "$tool")" "$1/$tool"; done
+}
+
+# The programs that the launcher itself uses, for a PATH that has no build tools.
+basic_tools=(bash env uname readlink dirname id tr awk sed head cut grep cat mkdir cksum find sort flock rm ln touch df)
 
 all_there=$scratch/all-there
 stub_packages "$all_there" ''
@@ -156,13 +168,16 @@ test_packages() {
     grep -q "apt-get install libsodium-dev" "$err" && ! grep -q libuv1-dev "$err"
     verdict $? "and no other package"
     expect "packages that cannot be fetched: a sentence, exit 2" 2 'Check your network' env PATH="$stubs:$PATH" "$dir/orrery" --yes
+    stub_apt "$stubs" 0 'E: Unable to locate package libsodium-dev'
+    expect "a package that does not exist is named" 2 'archive does not have libsodium-dev\.' env PATH="$stubs:$PATH" "$dir/orrery" --yes
+    stub_apt "$stubs" 100 "E: Package 'libsodium-dev' has no installation candidate"
+    expect "without all lists, a package may still exist" 2 'did not find libsodium-dev, but' env PATH="$stubs:$PATH" "$dir/orrery" --yes
+    stub_apt "$stubs" 0 'E: Unable to correct problems, you have held broken packages.'
+    expect "other failures of apt are not blamed on the network" 2 'could not install the' env PATH="$stubs:$PATH" "$dir/orrery" --yes
     expect "a missing package stops the tests too" 2 'libsodium-dev' env PATH="$stubs:$PATH" "$dir/orrery" test
     stub "$stubs" apt-get <<STUB
 echo "apt-get \$*" >>"$scratch/asked"
 if [ "\$1" = install ]; then printf '#!/bin/sh\necho -n installed\n' >"$stubs/dpkg-query"; fi
-STUB
-    stub "$stubs" sudo <<'STUB'
-exec "$@"
 STUB
     expect "--yes installs what is missing, and goes on to build" 0 'Built' env PATH="$stubs:$PATH" "$dir/orrery" --yes a
     grep -q '^apt-get install .*libsodium-dev$' "$scratch/asked" && [ "$(cat "$out")" = '[a]' ]
@@ -170,10 +185,7 @@ STUB
     stub "$scratch/elsewhere" pkg-config <<'STUB'
 exit 1
 STUB
-    local tool
-    for tool in bash env uname readlink dirname id tr awk sed head cut grep cat mkdir cksum find; do
-        ln -sf "$(command -v "$tool")" "$scratch/elsewhere/$tool"
-    done
+    link_tools "$scratch/elsewhere" "${basic_tools[@]}"
     expect "elsewhere than on Debian the list is printed; exit 2" 2 'not Debian.*libuv1-dev' env PATH="$scratch/elsewhere" bash "$dir/orrery"
     stub "$scratch/fedora" dnf </dev/null
     expect "Fedora's own package names are printed" 2 'sudo dnf install cmake ninja-build .*libuv-devel' env PATH="$scratch/fedora:$scratch/elsewhere" bash "$dir/orrery"
@@ -181,6 +193,74 @@ STUB
     expect "Arch's are printed, each once" 2 'sudo pacman -S --needed cmake ninja .*libuv protobuf-c protobuf zstd' env PATH="$scratch/arch:$scratch/elsewhere" bash "$dir/orrery"
     expect "macOS is pointed to the container and the site" 2 'needs Linux.*container.*browser version' env OSTYPE=darwin24 bash "$dir/orrery"
     expect "Windows is pointed to WSL2" 2 'WSL2' env OSTYPE=msys bash "$dir/orrery"
+}
+
+# Imitates a new Ubuntu 22.04, which has no build tools, and no package lists until apt-get update has run.
+stub_old_system() { # DIR
+    stub_packages "$1" 'cmake libuv1-dev nodejs bible-kjv'
+    link_tools "$1" "${basic_tools[@]}"
+    stub "$1" apt-get <<<"echo \$1 >>'$1/apt-commands'"
+    stub "$1" apt-cache <<STUB
+[ -e '$1/apt-commands' ] || exit 0
+case \$2 in cmake) version=3.22.1-1ubuntu1 ;; libuv1-dev) version=1.43.0-1 ;; nodejs) version=1:12.22.9~dfsg-1 ;; esac
+printf '%s:\n  Installed: (none)\n  Candidate: %s\n' "\$2" "\$version"
+STUB
+}
+
+test_old_tools() {
+    local dir=$scratch/old stubs=$scratch/old-system home=$scratch/student
+    local -a run=(env -i HOME="$home" PATH="$stubs" "$dir/orrery")
+    house "$dir"
+    cp -r "$root/cmake" "$root/environment.yml" "$dir/"
+    stub_old_system "$stubs"
+    expect "old packages without conda: the launcher says what to install" 2 'Install Miniforge' "${run[@]}" --yes
+    [ "$(grep -cE 'needs \S+ [0-9.]+ or newer, but apt would install (3.22.1|1.43.0|12.22.9)\.$' "$err")" = 3 ]
+    verdict $? "it names each package that is too old"
+    tail -n 4 "$err" >"$scratch/answer"
+    "${run[@]}" doctor 2>&1 | diff "$scratch/answer" - >"$out"
+    verdict $? "the doctor gives the same answer"
+    stub "$stubs" node <<<'echo v9.11.2'
+    expect "an old installed tool stops the tests too" 2 'nodejs .* installed version is 9.11.2' "${run[@]}" test --yes
+    stub "$stubs" python3 <<<'echo Python 3.10.12'
+    expect "so does a Python that cannot run them" 2 'python3 .* installed version is 3.10.12' "${run[@]}" test --yes
+
+    link_tools "$scratch/new-tools" cmake ninja cc as ld node pkg-config
+    stub "$home/miniforge3/bin" conda <<<'mkdir "$4"; exit 1'
+    expect "with conda, the launcher asks first" 2 "run './orrery --yes' to build with newer tools" "${run[@]}"
+    expect "a failure of conda is reported" 2 'conda could not create' "${run[@]}" --yes
+    stub "$home/miniforge3/bin" conda <<<"echo \"\$*\" >>'$home/conda-commands'; mkdir \"\$4\" && ln -s '$scratch/new-tools' \"\$4/bin\""
+    expect "--yes creates the environment and builds with it" 0 'Built' "${run[@]}" --yes
+    grep -q -- '--override-channels --channel conda-forge binutils c-compiler .* zstd$' "$home/conda-commands"
+    verdict $? "it has the packages in environment.yml, all from conda-forge"
+    sed -i 's/\[%s\]/<%s>/' "$dir/main.c"
+    [ "$("${run[@]}" a 2>"$err")" = '<a>' ] && [ "$(wc -l <"$home/conda-commands")" = 1 ]
+    verdict $? "later builds use the environment without running conda"
+    "${run[@]}" doctor 2>"$err" | grep '^ok  *conda-forge' >"$out"
+    verdict $? "the doctor uses it too"
+    echo '  - another' >>"$dir/environment.yml"
+    expect "an outdated environment is replaced" 0 'Built' "${run[@]}" --yes
+    rm -r "$home/.cache"
+    expect "a deleted environment is offered again" 2 'can install newer tools' "${run[@]}"
+    expect "an upgraded system builds with its own tools again" 0 'Built' "$dir/orrery"
+    [ ! -L "$dir/build/environment" ] && ! grep -q install "$stubs/apt-commands"
+    verdict $? "the environment is forgotten, and apt never installed anything"
+}
+
+test_windows_npm() {
+    local dir=$scratch/wsl windows="$scratch/Program Files/nodejs" linux=$scratch/linux-npm
+    house "$dir"
+    stub "$windows" npm <<<'exit 1'
+    touch "$windows/node.exe"
+    stub_packages "$linux" npm
+    link_tools "$linux" "${basic_tools[@]}" cmake node
+    expect "Windows' npm does not count as installed" 2 'missing packages: npm$' env PATH="$linux:$windows" "$dir/orrery"
+    mkdir -p "$dir/page/node_modules/@esbuild/win32-x64"
+    printf %s "$(sha256sum <"$root/observer/ui/package-lock.json" | cut -c1-64)" >"$dir/page/node_modules/.orrery"
+    local -a install=(env PATH="$windows:$linux" cmake -DUI="$root/observer/ui" -DDIR="$dir/page" -DNPM="$windows/npm"
+        -P "$root/cmake/page_packages.cmake")
+    expect "CMake rejects Windows' npm, even if it is cached" 1 'for Linux' "${install[@]}"
+    stub "$linux" npm <<<'rm -r node_modules/@esbuild; echo "npm for Linux" >&2'
+    expect "Linux's npm replaces the packages for Windows" 0 'npm for Linux' "${install[@]}"
 }
 
 test_read_only() {
@@ -255,6 +335,15 @@ test_runner() {
     expect "a program that skips its only case: exit 0" 0 '' "${run[@]}" unit
     closes_with '1 passed, 0 failed, 1 skipped' "it does not count as a pass"
 
+    expect "a test that needs a further build: exit 0" 0 '' "${run[@]}" sanitize/unit/test_passes
+    closes_with '1 passed, 0 failed' "it waits for that build, which does not count as a test"
+    grep -q '^build/sanitize [0-9.]* s' "$dir/build/tests.log"
+    verdict $? "the log has the time of the build"
+    printf '#ifdef __clang__\nbroken\n#endif\nint main(void) { return 0; }\n' >"$dir/tests/unit/test_passes.c"
+    expect "a further build that fails: exit 1" 1 '' "${run[@]}" sanitize/unit/test_passes unit/test_passes
+    closes_with '1 passed, 1 failed' "the other test runs, but the program from the earlier build does not"
+    prints 'Rerun it with: ./orrery test sanitize/unit/test_passes$' "the failure names a test that repeats the build"
+
     echo "echo try >>'$scratch/tries'; echo 'not ok flaky'" >"$dir/tests/client/test_flaky.sh"
     expect "a failed case fails although its script exits with 0" 1 '' "${run[@]}" client/test_flaky.sh
     [ "$(cat "$scratch/tries")" = try ]
@@ -323,6 +412,8 @@ test_first_and_second_start
 test_beside_plain_cmake
 test_broken_source
 test_packages
+test_old_tools
+test_windows_npm
 test_read_only
 test_two_at_once
 test_runner
