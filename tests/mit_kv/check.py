@@ -36,7 +36,8 @@ FAILURES = [
     ("kvraft1", "bug-gives-up", "service --scenario crashes", "linearizable: .*ErrMaybe"),
     ("kvraft1", "bug-always-maybe", "service --scenario speed", "got ErrMaybe from a Put, although nothing failed"),
     ("shardkv", "bug-move-forgets-clerks", "shards --scenario moves", r"took effect twice.*gave shard \d to group 10\d"),
-    ("shardkv", "bug-no-entry-in-new-term", "shard-snapshots --scenario idle-groups", "did not return during 30 s"),
+    ("shardkv", "bug-no-entry-in-new-term", "shard-snapshots --scenario finished-move --sim --seed 4 --headless --set timeout_ms=5000",
+     "did not return during 5 s.*the idle group 101.*in its own term"),
     ("shardkv", "bug-query-goes-back", "shards --scenario moves --for 2s", r"got configuration \d+ from Query after configuration \d+"),
     ("shardkv1", "bug-installs-again", "controllers", "linearizable: "),
     ("shardkv1", "bug-never-gives-up", "controllers --scenario competition", "A controller kept calling a group that had left"),
@@ -159,7 +160,7 @@ def older_editions_lack_some_of_the_tests():
     folder = lay_out("kvraft")
     (folder / "test_test.go").write_text("package kvraft\nfunc TestBasic3A() {}\n")
     expect("scenario", orrery(f"try mit-kv-service --scenario speed -- {folder}", 2))
-    expect("restarts, idle-groups(?!, deletion)", orrery(f"try mit-kv-shard-snapshots --scenario deletion -- {lay_out('shardkv')}", 2))
+    expect("restarts, finished-move, idle-groups(?!, deletion)", orrery(f"try mit-kv-shard-snapshots --scenario deletion -- {lay_out('shardkv')}", 2))
 
 
 def an_unwritten_service_is_named():
@@ -202,6 +203,15 @@ def a_shared_global_and_an_exit_are_named():
     expect(r"Warning: your code changes global variables: servers \(shared.go:4\)\..*may not be a bug.*exit at shared.go:5", output)
 
 
+def a_clerk_that_exits_shows_its_open_call():
+    folder = lay_out("kvraft")
+    edit(folder / "server.go", "Do(args *Args, reply *Reply) {", "Do(args *Args, reply *Reply) { if args.Seq == 9 { select {} }")
+    edit(folder / "client.go", '"time"', '"time"; "log"')
+    edit(folder / "client.go", "for ck.seq++;", 'defer time.AfterFunc(3*time.Second, func() { log.Fatal("giving up") }).Stop(); for ck.seq++;')
+    output = orrery(f"try mit-kv-service --scenario lost-replies --sim --seed 1 --headless -- {folder}", 1)
+    expect(r"Do\{.*Seq:9\} n\d.* had not returned from its handler.*giving up", output)
+
+
 def bad_input_is_refused():
     folder = lay_out("kvraft")
     expect("the folder that holds your client.go", orrery(f"try mit-kv -- {folder.parent / 'raft'}", 2))
@@ -231,7 +241,7 @@ def cases():
                  a_handler_may_wait_in_a_group_that_lost_its_shard, a_solution_without_instrumentation_may_rely_on_one_process,
                  rare_snapshots_count_as_written, an_unwritten_service_is_named, unwritten_later_parts_are_named,
                  a_shared_global_and_an_exit_are_named, bad_input_is_refused, a_late_snapshot_is_named, misuses_of_gob_are_named,
-                 a_reply_that_is_no_pointer_is_named, older_editions_lack_some_of_the_tests):
+                 a_clerk_that_exits_shows_its_open_call, a_reply_that_is_no_pointer_is_named, older_editions_lack_some_of_the_tests):
         yield test.__name__.replace("_", " "), test, ()
     for lab in LABS:
         yield f"a correct {lab} passes everything", passes, (lab, "mit-kv")

@@ -29,7 +29,7 @@ FAILURES = [
      r"applied a different command at index.*e\d+ +[\d.]+ s Warning: on n\d, {truncation} shortened the log.*never delays a request by more than 27 ms"),
     (2020, "bug-forgets-log", "persistence", "crashes", "applied a different command at index.*never delays a request by more than 27 ms"),
     (2020, "bug-resumes-applying", "persistence", "crashes", r"restarted, and continued on applyCh at index \d+ instead of 1.*state at {restore}"),
-    (2025, "bug-withholds-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next"),
+    (2025, "bug-withholds-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next.*had saved the snapshot of index"),
     (2025, "bug-applies-twice", "snapshots", "lagging", "sent index 1 on applyCh when index 2 was next"),
     (2025, "bug-handler-sends-snapshot", "snapshots", "lagging", r"sent index \d+ on applyCh when index \d+ was next.*sent at {applier}"),
     (2025, "bug-applies-under-lock", "snapshots", "lagging", r"(?s)did not return from \w+ within 10s.*{deadlock} \(chan send\)"),
@@ -43,6 +43,7 @@ TWO_LEADERS, LOST_ENTRY = "were both leaders of term", "applied a different comm
 # The staged scenario of the part must turn each of these bugs into a failure, and show these steps.
 PROOFS = [
     ("bug-frees-vote", "election", f"{TWO_LEADERS}.*A heartbeat of"),
+    ("bug-unrecorded-vote", "persistence", f"{TWO_LEADERS}(?!.*crashed, and restarted).*An older request.*must record every vote"),
     ("bug-unsaved-vote", "persistence", f"{TWO_LEADERS}.*crashed, and restarted.*must save currentTerm and votedFor"),
     ("pre-vote bug-unsaved-later-vote", "persistence", f"{TWO_LEADERS}.*An older request.*crashed, and restarted"),
     ("bug-forgets-term", "persistence", f"{TWO_LEADERS}.*crashed, and restarted"),

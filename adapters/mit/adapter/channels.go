@@ -31,6 +31,8 @@ var (
 	configured  bool
 	recentSends []sending
 	sendCount   int
+	// The latest snapshot that the solution has begun to send, even if the adapter still delays it.
+	latestSnapshot sending
 	// When a message from a peer last arrived, and the last arrival after which a send could be held.
 	lastHeard, lastChance time.Time
 )
@@ -89,9 +91,12 @@ func BeforeChannel() {
 
 // Sending runs between the evaluation of a value and its send.
 func Sending(line string, value any) {
-	BeforeChannel()
 	m := reflect.ValueOf(value)
-	if !configured || m.Kind() != reflect.Struct || m.Type().Name() != "ApplyMsg" {
+	isApplyMsg := m.Kind() == reflect.Struct && m.Type().Name() == "ApplyMsg"
+	if isApplyMsg && readDelivery(m).isSnapshot {
+		latestSnapshot = sending{readDelivery(m), line}
+	}
+	if BeforeChannel(); !configured || !isApplyMsg {
 		return
 	}
 	if !calm && ledTerm < 0 && locksHeld == 0 && lastHeard != lastChance {

@@ -198,6 +198,9 @@ func (c *caller) describeAttempts() object {
 	} else if c.busy && c.callsDepartedGroup {
 		lines = append(lines, "The Clerk then called a group that had left and no longer answers. It must query the configuration again.")
 	}
+	if c.busy && idleHint != "" {
+		lines = append(lines, idleHint)
+	}
 	if len(shown) == 0 {
 		return object{"attempts": strings.Join(lines, "\n")}
 	}

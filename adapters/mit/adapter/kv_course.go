@@ -20,6 +20,7 @@ const (
 	snapshotSizeTest
 	deletionTest
 	progressTest
+	idleRestartTest // See kv_idle.go.
 )
 
 const spreadKeys = 40 // These are enough to put some keys into every shard.
@@ -266,6 +267,8 @@ func runTest(client string) {
 		t.testDeletion()
 	case progressTest:
 		t.testProgress()
+	case idleRestartTest:
+		t.testIdleRestart()
 	}
 }
 

@@ -88,8 +88,20 @@ func (r request) answer(reply object) { answer(message{r.client, r.body}, reply)
 // Counter registers a global variable that the solution increments.
 func Counter(pointer any) { counters = append(counters, pointer) }
 
-// Exits runs before log.Fatal and os.Exit, which print no stack trace.
-func Exits(line string) { fmt.Fprintf(os.Stderr, "exit at %s\n", line) }
+// Exits runs before log.Fatal and os.Exit, which print no stack trace. A Clerk may exit because its
+// call is stuck, so this also shows the call that has been open longest.
+func Exits(line string) {
+	var oldest *caller
+	for _, c := range callers {
+		if c.busy && len(c.attempts) > 0 && (oldest == nil || c.began.Before(oldest.began)) {
+			oldest = c
+		}
+	}
+	if oldest != nil {
+		fmt.Fprintf(os.Stderr, "The oldest open call began %.1f s ago:\n%s\n", time.Since(oldest.began).Seconds(), oldest.describeAttempts()["attempts"])
+	}
+	fmt.Fprintf(os.Stderr, "exit at %s\n", line)
+}
 
 // spreadCounters gives this process its own range of each counter. Until 2026, the lab's servers share
 // one process that outlives their crashes, so a global counter yields unique IDs there.
@@ -138,12 +150,18 @@ func configure(r request) {
 	if r.MaxRaftState > 0 {
 		maxRaftState = r.MaxRaftState
 	}
+	if r.Test == idleRestartTest {
+		prepareIdleRestart()
+	}
 	faultsEnd = time.Now().Add(time.Duration(r.FaultsMs) * time.Millisecond)
 	time.AfterFunc(time.Until(faultsEnd), func() { calm = true })
 	if me == clerksNode() {
 		startControllerReplicas()
 		close(started)
 		joinFirstGroup()
+		if r.Test == idleRestartTest {
+			firstController.toggle(1)
+		}
 		keepServersBusy()
 		return
 	}

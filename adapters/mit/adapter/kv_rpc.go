@@ -129,7 +129,7 @@ func CallService(address int, method string, args, reply any) bool {
 	case isRaft:
 		fromGob(callLocally(replica, method, args), reply)
 		return true
-	case !c.mayCall() || node >= len(names):
+	case !c.mayCall() || node >= len(names) || holdsMove && isInOtherGroup(node):
 		time.Sleep(longestSilence)
 		return false
 	case c.callsDepartedGroup:

@@ -85,6 +85,19 @@ func describeRestore() string {
 	return " The server restored its state at " + lab.Restore + "."
 }
 
+// describeOvertakenSnapshot explains a gap, if the server has saved a snapshot that the service still lacks.
+func describeOvertakenSnapshot() string {
+	var index int
+	if gob.NewDecoder(bytes.NewReader(saved.Snapshot)).Decode(&index) != nil || index <= lastApplied() {
+		return ""
+	}
+	text := fmt.Sprintf(" The server had saved the snapshot of index %d, but that snapshot had not arrived on applyCh.", index)
+	if latestSnapshot.index == index {
+		text += " A goroutine was about to send it at " + latestSnapshot.line + "."
+	}
+	return text
+}
+
 func applyCommand(index int, command any) {
 	mayRepeat := currentPart != compaction || !lab.RejectsRepeats
 	if justRestarted && len(commands) < index {
@@ -100,7 +113,7 @@ func applyCommand(index int, command any) {
 	if index > expected || index < expected && !mayRepeat {
 		violate(object{"summary": fmt.Sprintf("sent index %d on applyCh when index %d was next", index, expected),
 			"details": "Entries and snapshots must arrive on applyCh in the order of the log, without gaps." +
-				delivery{index: index}.describeSender()})
+				delivery{index: index}.describeSender() + describeOvertakenSnapshot()})
 		return
 	}
 	report(object{"type": "applied", "index": index, "command": describeCommand(command), "lab_interface": "applyCh"})

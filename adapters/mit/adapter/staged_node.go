@@ -29,7 +29,14 @@ var (
 	unstaged             string // Why the first schedule that could not be played went astray.
 )
 
-func listSchedules(crashes bool) []schedule {
+// The fields of the configure request that select the schedules.
+type stagingOptions struct {
+	Crashes       bool
+	InformedVoter bool `json:"informed_voter"` // It is false in recordings from before edition 12.
+}
+
+// A schedule with a crash comes after the same one without it, so that saving is blamed only if it matters.
+func listSchedules(options stagingOptions) []schedule {
 	const rival, forgotten = "a rival candidate", "a crash after a vote"
 	all := []schedule{
 		{rival, voteRule, rivalry{}.play, false},
@@ -37,7 +44,10 @@ func listSchedules(crashes bool) []schedule {
 		{rival, voteRule, rivalry{heartbeat: true}.play, false},
 		{rival, voteRule, rivalry{heartbeat: true, waits: true}.play, true},
 	}
-	if crashes {
+	if options.InformedVoter {
+		all = append(all, schedule{rival, recordingRule, rivalry{informed: true}.play, false})
+	}
+	if options.Crashes {
 		all = append(all,
 			schedule{forgotten, savingRule, rivalry{crash: true}.play, false},
 			schedule{forgotten, savingRule, rivalry{crash: true, informed: true}.play, false},
@@ -52,7 +62,7 @@ func listSchedules(crashes bool) []schedule {
 		schedule{"a late request", truncationRule, lateRequest{hasEntry: true}.play, false},
 		schedule{"figure 8", commitRule, figure8{backlog: 1}.play, false},
 		schedule{"figure 8", commitRule, figure8{backlog: 110}.play, true})
-	if crashes {
+	if options.Crashes {
 		all = append(all,
 			schedule{"a follower's crash after a commit", savedLogRule, lostEntry{}.play, false},
 			schedule{"a leader's crash after a commit", savedLogRule, lostEntry{restartsLeader: true}.play, false})
@@ -81,11 +91,11 @@ func abandonStaging(reason string) {
 	runtime.Goexit()
 }
 
-func stageSchedules(crashes bool) {
+func stageSchedules(options stagingOptions) {
 	if lab.Make == nil {
 		abandonStaging("Its Make function has other parameters than the lab's.")
 	}
-	for _, s := range listSchedules(crashes) {
+	for _, s := range listSchedules(options) {
 		if err := s.stage(); err == nil {
 			schedulesPlayed++
 		} else if !s.optional && unstaged == "" {
@@ -99,7 +109,7 @@ func stageSchedules(crashes bool) {
 func runCluster(input *bufio.Reader, greeting message) {
 	names, calm = greeting.Body.Names, true
 	answer(greeting, object{})
-	for crashes := false; ; {
+	for options := (stagingOptions{}); ; {
 		line, err := input.ReadBytes('\n')
 		if err != nil {
 			return
@@ -108,7 +118,7 @@ func runCluster(input *bufio.Reader, greeting message) {
 			Src  string
 			Body struct {
 				body
-				Crashes bool
+				stagingOptions
 			}
 		}
 		if err := json.Unmarshal(line, &m); err != nil {
@@ -117,11 +127,11 @@ func runCluster(input *bufio.Reader, greeting message) {
 		reply := object{}
 		switch m.Body.Type {
 		case "configure":
-			currentPart, crashes = m.Body.Part, m.Body.Crashes
+			currentPart, options = m.Body.Part, m.Body.stagingOptions
 		case "agree":
 			if !staging {
 				staging = true
-				go stageSchedules(crashes)
+				go stageSchedules(options)
 			}
 			reply = object{"done": stagingDone, "played": schedulesPlayed, "unstaged": unstaged}
 		default:

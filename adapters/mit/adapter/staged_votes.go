@@ -10,6 +10,7 @@ import (
 
 const (
 	voteRule      = "A server votes for at most one candidate per term, so it may reset votedFor only when currentTerm rises."
+	recordingRule = "A server votes for at most one candidate per term, so it must record every vote in votedFor, even if it already knew the term."
 	reactionTime  = 400 * time.Millisecond // How long a server may take to act on a reply.
 	electionLimit = 5 * time.Second
 )
@@ -22,7 +23,7 @@ var (
 // A rivalry says what happens around the first vote.
 type rivalry struct {
 	asksRival bool // The first candidate asks the second one before it asks the voter.
-	informed  bool // The voter learns the term before it votes, so the vote needs a Save of its own.
+	informed  bool // The voter learns the term before it votes, so the vote is a separate change of its state.
 	heartbeat bool // The voter hears from the winner.
 	crash     bool // The voter and the winner crash and restart.
 	waits     bool // The second request comes late, because a server may refuse votes for a while.

@@ -125,6 +125,18 @@ func (t target) environment() []string {
 	return []string{"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0"}
 }
 
+// commands returns the Go commands that write the program to a file, unless one of them fails.
+func (t target) commands(program string) [][]string {
+	const source = "./" + mainFolder
+	if !t.native {
+		// `go run` caches the module, which `go build` would link again. Go's own stack traces need no symbols.
+		return [][]string{{"run", "-trimpath", "-ldflags=-s", "-exec", "cp", source, program}}
+	}
+	// With -trimpath, Go must compile its standard library again. Most solutions that get here have
+	// an error, which the first command finds without that delay.
+	return [][]string{{"build", "-o", program, source}, {"build", "-trimpath", "-o", program, source}}
+}
+
 // compile returns the program, or an error with the compiler's own words.
 func compile(s *solution, adapter, work string, t target) ([]byte, error) {
 	b := &build{s, work, map[string]string{}}
@@ -137,19 +149,17 @@ func compile(s *solution, adapter, work string, t target) ([]byte, error) {
 		}
 	}
 	overlay, program := filepath.Join(work, "overlay.json"), filepath.Join(work, "program")
-	arguments := append([]string{"build", "-buildvcs=false", "-trimpath", "-tags", t.tags,
-		"-overlay", overlay, "-o", program}, b.moduleFlags()...)
-	if !t.native {
-		arguments = append(arguments, "-ldflags=-s") // Go's own stack traces need no symbols.
-	}
+	flags := append([]string{"-buildvcs=false", "-tags", t.tags, "-overlay", overlay}, b.moduleFlags()...)
 	text, err := json.Marshal(map[string]any{"Replace": b.overlay})
 	check(err)
 	check(os.WriteFile(overlay, text, 0o600))
-	command := exec.Command("go", append(arguments, "./"+mainFolder)...)
-	command.Dir = s.root
-	command.Env = append(append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS="), t.environment()...)
-	if output, err := command.CombinedOutput(); err != nil {
-		return nil, errors.New(b.restorePaths(strings.TrimSpace(string(output))))
+	for _, words := range t.commands(program) {
+		command := exec.Command("go", append(append([]string{words[0]}, flags...), words[1:]...)...)
+		command.Dir = s.root
+		command.Env = append(append(command.Environ(), "GO111MODULE=on", "GOWORK=off", "GOFLAGS="), t.environment()...)
+		if output, err := command.CombinedOutput(); err != nil {
+			return nil, errors.New(b.restorePaths(strings.TrimSpace(string(output))))
+		}
 	}
 	return os.ReadFile(program)
 }

@@ -86,7 +86,9 @@ func (rf *Raft) RequestVote(args *VoteArgs, reply *VoteReply) {
 		}
 		*reply = VoteReply{rf.CurrentTerm, upToDate && free && args.Term == rf.CurrentTerm}
 		if reply.Granted {
-			rf.VotedFor = args.Candidate // vote
+			if isNewTerm || !has("bug-unrecorded-vote") {
+				rf.VotedFor = args.Candidate // vote
+			}
 			rf.resetTimer()
 			if !has("bug-unsaved-vote") && (isNewTerm || !has("bug-unsaved-later-vote")) {
 				rf.persist()
