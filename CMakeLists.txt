@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(orrery VERSION 1.9.0 DESCRIPTION "laboratory for distributed systems" LANGUAGES C)
+project(orrery VERSION 1.10.0 DESCRIPTION "laboratory for distributed systems" LANGUAGES C)
 
 option(ORRERY_WERROR "Warnings are errors" OFF)
 option(ORRERY_TESTS "Build the tests" OFF)

@@ -1,5 +1,6 @@
 file(READ ${OUT}/${NAME}.desc hex HEX)
-string(REGEX REPLACE "([0-9a-f][0-9a-f])" "0x\\1," bytes "${hex}")
+# Compilers read a string literal many times faster than a list of numbers.
+string(REGEX REPLACE ".." "\\\\x\\0" bytes "${hex}")
 file(WRITE ${OUT}/schema_${NAME}.h
 "#ifndef ORRERY_SCHEMA_${NAME}_H
 #define ORRERY_SCHEMA_${NAME}_H
@@ -9,9 +10,9 @@ struct bytes schema_${NAME}(void); /* The FileDescriptorSet of ${NAME}.proto and
 ")
 file(WRITE ${OUT}/schema_${NAME}.c
 "#include \"schema_${NAME}.h\"
-static const uint8_t set_${NAME}[] = {${bytes}};
+static const uint8_t set_${NAME}[] = \"${bytes}\";
 struct bytes schema_${NAME}(void)
 {
-    return bytes_of(set_${NAME}, sizeof set_${NAME});
+    return bytes_of(set_${NAME}, sizeof set_${NAME} - 1);
 }
 ")

@@ -10,7 +10,9 @@ if(NOT FOR_TESTS)
 endif()
 
 set(installed "")
-if(EXISTS ${record})
+# Under WSL, Windows' npm may have filled this folder with programs that Linux cannot run.
+file(GLOB for_windows ${DIR}/node_modules/@esbuild/win32-*)
+if(EXISTS ${record} AND NOT for_windows)
     file(READ ${record} installed)
 endif()
 if(installed STREQUAL wanted OR installed STREQUAL everything)
@@ -21,6 +23,7 @@ file(MAKE_DIRECTORY ${DIR})
 foreach(file package.json package-lock.json .npmrc)
     file(COPY_FILE ${UI}/${file} ${DIR}/${file})
 endforeach()
+include(${CMAKE_CURRENT_LIST_DIR}/node.cmake)
 execute_process(COMMAND ${NPM} ci ${selection} --ignore-scripts --prefer-offline --no-progress --loglevel=error
                 WORKING_DIRECTORY ${DIR} COMMAND_ERROR_IS_FATAL ANY)
 file(WRITE ${record} "${wanted}")

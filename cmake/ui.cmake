@@ -1,6 +1,6 @@
 # Builds the observer's web page and embeds it in the program as a C file. The build runs in a copy
 # of observer/ui, so that it writes nothing into the source tree.
-option(ORRERY_PAGE "Build the browser page into the observer (needs node 18 and npm)" ON)
+option(ORRERY_PAGE "Build the browser page into the observer (needs Node.js and npm)" ON)
 # Several build folders of one checkout can share this folder, which mostly holds npm packages.
 set(ORRERY_PAGE_DIR ${PROJECT_BINARY_DIR}/page CACHE PATH "Where the page is built")
 
@@ -21,13 +21,8 @@ endif()
 
 set(page_c ${PROJECT_BINARY_DIR}/observer/assets_data.c)
 if(ORRERY_PAGE)
-    find_program(NPM npm)
-    find_program(NODE NAMES node nodejs)
+    include(${CMAKE_CURRENT_LIST_DIR}/node.cmake)
     find_program(PROTOC protoc)
-    if(NOT NPM OR NOT NODE)
-        message(FATAL_ERROR "The page needs node (18 or newer) and npm. On Debian and Ubuntu: "
-                            "apt-get install nodejs npm. Without a page: -DORRERY_PAGE=OFF")
-    endif()
     set(ui ${PROJECT_SOURCE_DIR}/observer/ui)
     file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${ui}/src/*.ts ${ui}/src/*.js ${ui}/src/*.svelte
          ${ui}/src/*.css ${ui}/src/*.json ${ui}/src/*.woff2 ${ui}/src/*.svg ${ui}/scripts/*)

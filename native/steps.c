@@ -243,7 +243,7 @@ static bool parse_field(char **at, const char *prefix, int64_t *value)
     return true;
 }
 
-static void seed_world(uint64_t seed)
+static void seed_world(uint64_t seed, bool fresh_boot)
 {
     enum { FIRST_PID = 1000, PIDS = 2000000 };
     world.data_random = random_next(&seed);
@@ -251,6 +251,10 @@ static void seed_world(uint64_t seed)
     world.pid = FIRST_PID + (int)(random_next(&seed) % PIDS);
     world.time_random = random_next(&seed);
     world.started = world.now;
+    if (fresh_boot) {
+        world.pid = FIRST_PID;
+        world.time_random = 0; /* The clock's last digits must repeat too. */
+    }
 }
 
 /* Programs use the clock's last digits as a random source, so they must vary. Steps have whole
@@ -278,7 +282,7 @@ static bool read_step(void)
     world.wall_offset += wall_jump;
     world.now = step_time > world.now ? step_time : world.now;
     if (parse_field(&at, ",\"seed\":", &seed))
-        seed_world((uint64_t)seed);
+        seed_world((uint64_t)seed, now_us == FRESH_BOOT_US);
     const int64_t now = step_time + draw_delay(MICROSECOND);
     world.now = now > world.now ? now : world.now + 1;
     if (wall_jump)

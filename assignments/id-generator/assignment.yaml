@@ -26,6 +26,17 @@ scenarios:
     faults: [blackout, clock-origins]
     fault_interval: 700ms
     settings: timeout_ms=500
+  - name: identical-starts
+    since: 1.10.0
+    summary: A node keeps rebooting with the same clock readings and the same process ID.
+    seeds: 1
+    nodes: 1
+    duration: 3s
+    rate: 200
+    concurrency: 40
+    faults: blackout
+    fault_interval: 200ms
+    settings: [timeout_ms=500, identical_starts=true]
   - name: restarts
     milestone_percent: 70
     summary: Nodes crash and restart, and their wall clocks jump by up to 10 seconds.
@@ -54,6 +65,19 @@ scenarios:
     faults: [stall, clock-origins]
     fault_interval: 8s
     settings: timeout_ms=500
+  # The clients are so many that some are still idle after the stall.
+  - name: long-stall
+    since: 1.10.0
+    summary: The disk stalls for six minutes, and then the power fails.
+    seeds: 2
+    nodes: 1
+    duration: 384s
+    rate: 2
+    concurrency: 800
+    faults: stall
+    fault_delay: 10s
+    fault_interval: 370s
+    settings: timeout_ms=370000
   - name: many-ids
     since: 1.5.0
     summary: A node generates thousands of IDs before it loses power.

@@ -26,6 +26,15 @@ scenarios:
     latency: 20ms
     faults: clock-origins
     settings: [timeout_ms=10000, long_holds=true]
+  - name: long-hold
+    since: 1.10.0
+    summary: One client holds the lock for six minutes, while the others wait.
+    seeds: 1
+    nodes: 5
+    duration: 370s
+    rate: 10
+    latency: 20ms
+    settings: [timeout_ms=380000, first_hold_ms=370000, requests_until_ms=2000]
   - name: clock-skew
     since: 1.4.0
     milestone_percent: 60

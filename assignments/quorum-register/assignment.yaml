@@ -69,6 +69,32 @@ scenarios:
     latency_distribution: exponential
     faults: [stall, clock-origins]
     fault_interval: 4s
+  - name: long-stall
+    since: 1.10.0
+    summary: All disks stall for over a minute while the clients wait, and then the power fails.
+    seeds: 1
+    nodes: 3
+    duration: 72s
+    recovery: 1s
+    rate: 10
+    latency: 10ms
+    faults: stall
+    fault_delay: 1s
+    fault_interval: 72s
+    settings: [timeout_ms=70000, requests_until_ms=4000]
+  - name: long-partition
+    since: 1.10.0
+    summary: A node is cut off for over a minute while its client waits.
+    seeds: 1
+    nodes: 3
+    duration: 72s
+    recovery: 1s
+    rate: 10
+    latency: 10ms
+    faults: rotation
+    fault_delay: 1s
+    fault_interval: 72s
+    settings: [timeout_ms=70000, requests_until_ms=4000]
   - name: late
     summary: Four nodes are partitioned, and some messages arrive seconds late.
     seeds: 20

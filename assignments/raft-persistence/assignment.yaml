@@ -41,6 +41,19 @@ scenarios:
     faults: [stall, clock-origins]
     fault_interval: 4s
     settings: liveness_ms=60000
+  - name: long-stall
+    since: 1.10.0
+    summary: All disks stall for over a minute while the clients wait, and then the power fails.
+    seeds: 1
+    nodes: 3
+    duration: 73s
+    recovery: 1s
+    rate: 10
+    latency: 5ms
+    faults: stall
+    fault_delay: 2s
+    fault_interval: 73s
+    settings: [timeout_ms=70000, liveness_ms=600000, requests_until_ms=5000]
   - name: everything
     milestone_percent: 80
     summary: Five nodes suffer the faults of all three stages at once.

@@ -77,6 +77,20 @@ scenarios:
     faults: [stall, clock-origins]
     fault_interval: 5s
     settings: liveness_ms=9000
+  # A commit waits for two syncs in a row, so this stall must outlast two timeouts.
+  - name: long-stall
+    since: 1.10.0
+    summary: All disks stall for minutes while the clients wait, and then the power fails.
+    seeds: 1
+    nodes: 4
+    duration: 142s
+    recovery: 21s
+    rate: 5
+    latency: 5ms
+    faults: stall
+    fault_delay: 1s
+    fault_interval: 142s
+    settings: [timeout_ms=140000, liveness_ms=20000, requests_until_ms=4000]
   - name: late
     summary: Some messages and their duplicates arrive seconds late.
     seeds: 15

@@ -31,6 +31,20 @@ scenarios:
     key_count: 4
     faults: [stall, clock-origins]
     fault_interval: 8s
+  - name: long-stall
+    since: 1.10.0
+    summary: The disk stalls for six minutes while the clients wait, and then the power fails.
+    seeds: 2
+    nodes: 1
+    duration: 390s
+    recovery: 1s
+    rate: 1
+    concurrency: 4
+    key_count: 2
+    faults: stall
+    fault_delay: 20s
+    fault_interval: 370s
+    settings: timeout_ms=370000
   - name: power
     milestone_percent: 70
     summary: The disk becomes slow, and then the power fails.

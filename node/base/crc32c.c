@@ -4,7 +4,8 @@
 
 #include <string.h>
 #if defined(__x86_64__)
-#include <immintrin.h>
+#include <nmmintrin.h>
+#include <wmmintrin.h>
 #endif
 
 static const uint32_t polynomial = UINT32_C(0x82f63b78);

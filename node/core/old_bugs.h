@@ -84,6 +84,12 @@ enum old_bug {
     BUG_CONFIRMATION_LOOKS_LIKE_PAUSE = 11,
     /* cap: With wait-for-all, a stored write that timed out was reported to have had no effect. */
     BUG_DENIES_STORED_WRITE = 11,
+    /* Editable runs: A challenge was solved even if the fault that it names made no difference. */
+    BUG_CREDITS_NEEDLESS_FAULT = 12,
+    /* quorum: A context whose checksum left out the key was accepted for every key. */
+    BUG_ACCEPTS_KEYLESS_CONTEXT = 12,
+    /* mit-raft: A voter that already knew the term was staged only together with a crash. */
+    BUG_INFORMED_VOTER_ALWAYS_CRASHES = 12,
 };
 
 static inline bool replays_bug(uint32_t edition, enum old_bug bug)

@@ -24,8 +24,9 @@
 #include <unistd.h>
 
 /* The file descriptors of the keeper, the process that supervises the user's program. The first
- * three become the program's standard streams. */
+ * three become the program's standard streams, and stay open in case it must be started again. */
 enum { FD_NODE = 3, FDS = 4 };
+enum { UNWATCHED_SAMPLE_MS = 20 };
 
 static void send_to_node(const void *message, size_t size)
 {
@@ -54,19 +55,6 @@ static void raise_oom_score(void)
     close(fd);
 }
 
-static _Noreturn void run_program(char *const *argv, const char *directory, pid_t group,
-                                  int channel)
-{
-    const bool watched = watch_is_possible(argv);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    reset_inherited_state();
-    raise_oom_score();
-    if (setpgid(0, group) != 0 || chdir(directory) != 0)
-        watch_give_up(channel);
-    unsetenv("PWD");
-    watch_exec(channel, argv, environ, watched);
-}
-
 /* The program's files, and what is needed to watch them. */
 struct watched {
     char folder[PATH_MAX], writers[PATH_MAX];
@@ -84,31 +72,56 @@ static bool prepare_files(struct watched *w, const char *directory)
     (void)mkdir(w->folder, 0700);
     (void)mkdir(w->writers, 0700);
     w->use.writers = (struct writers){w->writers, w->folder};
-    if (!synced_files_open(&w->use.synced, w->folder) || flock(w->use.synced.copy, LOCK_EX) != 0)
+    w->use.obstacle = watch_find_obstacle();
+    if (!synced_files_open(&w->use.synced, w->folder) ||
+        flock(w->use.synced.undo.folder, LOCK_EX) != 0)
         return false;
-    if (synced_files_take_power_failure(&w->use.synced)) {
-        if (folder_has_files(w->folder))
+    if (synced_files_has_power_failed(&w->use.synced)) {
+        const bool had_files = folder_has_files(w->folder);
+        file_use_lose_power(&w->use, true);
+        if (had_files && !*w->use.why)
             (void)dprintf(STDERR_FILENO, PROGRAM_LOST_UNSYNCED "\n");
-        file_use_lose_power(&w->use);
     }
     return true;
 }
 
-static bool has_read_stdin(pid_t program)
+static _Noreturn void run_program(char *const *argv, const struct watched *w, pid_t group,
+                                  int channel)
 {
-    char path[40];
-    int unread = 0;
-    (void)snprintf(path, sizeof path, "/proc/%d/fd/0", program);
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    (void)ioctl(fd, FIONREAD, &unread);
-    close(fd);
-    return unread == 0;
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    reset_inherited_state();
+    raise_oom_score();
+    if (setpgid(0, group) != 0 || chdir(w->folder) != 0)
+        watch_give_up(channel);
+    unsetenv("PWD");
+    watch_exec(channel, argv, environ, &w->use);
 }
 
-static void handle_file_call(struct watched *w, pid_t program)
+/* Returns the program's process ID, or -1. Sets `*error` to 0 or an errno value. */
+static pid_t start_program(char *const *argv, struct watched *w, pid_t group, int *error)
 {
-    w->use.started = w->use.started || (w->has_input && has_read_stdin(program));
-    watch_handle_call(w->listener, &w->use, false);
+    int channel[2] = {-1, -1};
+    if (w->use.obstacle)
+        file_use_start_unwatched(&w->use);
+    /* fork() would run libuv's handler, which closes descriptors that the keeper has reused. */
+    const pid_t program =
+        socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel) == 0 ? _Fork() : -1;
+    if (program == 0)
+        run_program(argv, w, group, channel[1]);
+    *error = errno;
+    close(channel[1]);
+    if (program > 0)
+        *error = watch_await_start(channel[0], &w->use, &w->listener);
+    close(channel[0]);
+    return program;
+}
+
+/* The keeper shares the program's stdin, so it can see when the first input has been read. */
+static bool has_started(const struct watched *w)
+{
+    int unread = 0;
+    return w->use.started ||
+           (w->has_input && ioctl(STDIN_FILENO, FIONREAD, &unread) == 0 && unread == 0);
 }
 
 /* Kills this process's direct children and returns how many were killed. This cannot hit an
@@ -169,17 +182,37 @@ static bool wait_for_exit(pid_t program, int children, struct watched *w, int *s
 {
     struct pollfd fds[] = {{children, POLLIN, 0}, {FD_NODE, POLLIN, 0}, {w->listener, POLLIN, 0}};
     while (!*w->use.why) {
-        poll(fds, 3, -1);
+        poll(fds, 3, w->use.obstacle ? UNWATCHED_SAMPLE_MS : -1);
         if (fds[0].revents && reap_children(program, children, status))
             return true;
         if (fds[1].revents && read(FD_NODE, &w->has_input, sizeof w->has_input) <= 0)
             return false;
+        w->use.started = has_started(w);
+        if (w->use.obstacle && w->use.started)
+            file_use_check_unwatched(&w->use, program);
         if (fds[2].revents & POLLIN)
-            handle_file_call(w, program);
+            watch_handle_call(w->listener, &w->use, false);
         else if (fds[2].revents)
             fds[2].fd = -1;
     }
     return true;
+}
+
+/* Like wait_for_exit(), but starts a program again if it cannot run under the filter. */
+static bool supervise(char *const *argv, struct watched *w, pid_t group, int children,
+                      struct keeper_report *report)
+{
+    pid_t program = start_program(argv, w, group, &report->error);
+    send_to_node(&program, sizeof program);
+    if (program > 0 && !wait_for_exit(program, children, w, &report->status))
+        return false;
+    if (w->listener < 0 || !w->use.obstacle)
+        return true;
+    kill_descendants();
+    close(w->listener);
+    w->use.why[0] = 0;
+    program = start_program(argv, w, group, &report->error);
+    return program < 0 || wait_for_exit(program, children, w, &report->status);
 }
 
 static void keep_only_descriptors(const int fds[FDS])
@@ -208,24 +241,16 @@ static _Noreturn void run_keeper(char *const *argv, const char *directory, const
     prctl(PR_SET_CHILD_SUBREAPER, 1);
     keep_only_descriptors(fds);
     struct watched w = {.listener = -1};
-    int channel[2] = {-1, -1}, children = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
-    bool ready = children >= 0 && prepare_files(&w, directory) &&
-                 socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel) == 0;
-    pid_t program = ready ? fork() : -1;
-    if (program == 0)
-        run_program(argv, w.folder, group, channel[1]);
-    struct keeper_report report = {.error = program < 0 ? errno : 0};
-    for (int fd = 0; fd < FD_NODE; fd++)
-        close(fd);
-    close(channel[1]);
-    if (program > 0)
-        report.error = watch_await_start(channel[0], &w.listener);
-    if (w.listener >= 0)
-        synced_files_expect_power_failure(&w.use.synced);
-    send_to_node(&program, sizeof program);
-    if (program > 0 && !wait_for_exit(program, children, &w, &report.status) && getppid() != group)
+    struct keeper_report report = {0};
+    const int children = signalfd(-1, &child, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (children < 0 || !prepare_files(&w, directory)) {
+        report.error = errno;
+        send_to_node(&(pid_t){-1}, sizeof(pid_t));
+    } else if (!supervise(argv, &w, group, children, &report) && getppid() != group) {
         kill(-group, SIGKILL);
+    }
     kill_descendants();
+    report.was_watched = w.listener >= 0;
     memcpy(report.why, w.use.why, sizeof report.why);
     report.is_mistake = w.use.is_mistake;
     send_to_node(&report, sizeof report);

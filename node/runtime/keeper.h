@@ -29,6 +29,7 @@ struct keeper_report {
     /* These are set as in struct file_use if the keeper has stopped the program. */
     char why[FILE_USE_WHY_MAX];
     bool is_mistake;
+    bool was_watched;
 };
 
 /* Starts the keeper and the program. The calling process must be single-threaded. Returns 0 or an

@@ -1,4 +1,5 @@
 #include "base/check.h"
+#include "base/lines.h"
 #include "core/stop_reason.h"
 #include "runtime/node.h"
 
@@ -155,8 +156,13 @@ static ssize_t read_stderr(struct node *n)
 {
     uint8_t chunk[READ_SIZE];
     ssize_t got = read(n->program.keeper.err, chunk, sizeof chunk);
-    if (got > 0)
-        host_program_log(n->host, node_moment(n), bytes_of(chunk, (size_t)got));
+    if (got <= 0)
+        return got;
+    host_program_log(n->host, node_moment(n), bytes_of(chunk, (size_t)got));
+    struct buf *last = &n->program.last_log;
+    buf_append(last, bytes_of(chunk, (size_t)got));
+    if (last->len > QUOTE_MAX)
+        buf_consume(last, last->len - QUOTE_MAX);
     return got;
 }
 
@@ -190,14 +196,41 @@ static void on_readable(uv_poll_t *poll, int status, int events)
         uv_poll_stop(poll);
 }
 
-static _Noreturn void stop_for_files(struct node *n, const struct keeper_report *report)
+/* After a limit of Orrery's own, the node stays up without its program, because a node that exits
+ * fails the run. */
+static void stop_for_files(struct node *n, const char *why, enum stop_reason reason)
 {
-    host_program(
-        n->host, node_moment(n),
-        &(struct program_output){.kind = OUTPUT_STOPPED,
-                                 .text = bytes_str(report->why),
-                                 .code = report->is_mistake ? STOP_FOR_MISTAKE : STOP_AT_LIMIT});
-    stop_program_and_exit(n, "the program was stopped because of how it used files");
+    struct program *p = &n->program;
+    host_program(n->host, node_moment(n),
+                 &(struct program_output){
+                     .kind = OUTPUT_STOPPED, .text = bytes_str(why), .code = (int)reason});
+    if (reason == STOP_FOR_MISTAKE)
+        stop_program_and_exit(n, "the program was stopped because of how it used files");
+    p->deaf = true;
+    uv_timer_stop(&p->tick);
+}
+
+/* A call that the filter has suspended can fail with EINTR, even if it otherwise never does. The
+ * kernel does not report this, so the program's last words are the only evidence. */
+static bool may_have_been_interrupted(const struct program *p, const struct keeper_report *report)
+{
+    return report->was_watched && report->status != 0 &&
+           line_contains(buf_bytes(&p->last_log), strerror(EINTR));
+}
+
+static void report_exit(struct node *n, int status)
+{
+    struct program *p = &n->program;
+    if (p->probe_ticks > 0)
+        report_and_stop(n, OUTPUT_SILENT, bytes_of(NULL, 0));
+    if (p->output.len > 0 && status == 0 && p->unfinished_ticks < UNFINISHED_TICKS)
+        report_output(n, OUTPUT_UNFINISHED, truncate_excerpt(buf_bytes(&p->output)));
+    bool signaled = WIFSIGNALED(status);
+    host_program(n->host, node_moment(n),
+                 &(struct program_output){.kind = OUTPUT_EXIT,
+                                          .code = signaled ? 0 : WEXITSTATUS(status),
+                                          .signal = signaled ? WTERMSIG(status) : 0});
+    stop_program_and_exit(n, "the program has exited");
 }
 
 static void on_program_exit(uv_poll_t *poll, int status, int events)
@@ -225,17 +258,15 @@ static void on_program_exit(uv_poll_t *poll, int status, int events)
         ;
     host_program_log_end(n->host, node_moment(n));
     if (*report.why)
-        stop_for_files(n, &report);
-    if (p->probe_ticks > 0)
-        report_and_stop(n, OUTPUT_SILENT, bytes_of(NULL, 0));
-    if (p->output.len > 0 && report.status == 0 && p->unfinished_ticks < UNFINISHED_TICKS)
-        report_output(n, OUTPUT_UNFINISHED, truncate_excerpt(buf_bytes(&p->output)));
-    bool signaled = WIFSIGNALED(report.status);
-    host_program(n->host, node_moment(n),
-                 &(struct program_output){.kind = OUTPUT_EXIT,
-                                          .code = signaled ? 0 : WEXITSTATUS(report.status),
-                                          .signal = signaled ? WTERMSIG(report.status) : 0});
-    stop_program_and_exit(n, "the program has exited");
+        stop_for_files(n, report.why, report.is_mistake ? STOP_FOR_MISTAKE : STOP_AT_LIMIT);
+    else if (may_have_been_interrupted(p, &report))
+        stop_for_files(n,
+                       "exited after a signal had interrupted a system call (EINTR). Orrery may be "
+                       "the cause, because file operations can be interrupted while it watches "
+                       "them. Install the signal handler with SA_RESTART, or retry the call.",
+                       STOP_AT_LIMIT);
+    else
+        report_exit(n, report.status);
 }
 
 /* --- Mistakes detected by timeouts --- */
@@ -354,4 +385,5 @@ void program_close(struct node *n)
     keeper_stop(&p->keeper);
     buf_free(&p->input);
     buf_free(&p->output);
+    buf_free(&p->last_log);
 }

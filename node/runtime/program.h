@@ -19,12 +19,13 @@ struct program {
     uv_timer_t resume; /* Resumes reading after a pause that lets the observer catch up. */
     struct buf input;  /* Lines for stdin, of which the first `written` bytes have been sent. */
     size_t written;
-    bool blocked;      /* True if the stdin pipe is full, so writing must wait. */
-    bool deaf;         /* True if the program's stdin is closed. */
-    bool overflowed;   /* True if a line did not fit into `input`. */
-    struct buf output; /* The bytes read from stdout since the last newline. */
-    bool spoke;        /* True if the program has written anything to stdout. */
-    bool wrote_line;   /* True if the program has written a complete line. */
+    bool blocked;        /* True if the stdin pipe is full, so writing must wait. */
+    bool deaf;           /* True if the program's stdin is closed. */
+    bool overflowed;     /* True if a line did not fit into `input`. */
+    struct buf output;   /* The bytes read from stdout since the last newline. */
+    bool spoke;          /* True if the program has written anything to stdout. */
+    bool wrote_line;     /* True if the program has written a complete line. */
+    struct buf last_log; /* The last bytes that were read from stderr. */
     uint32_t unfinished_ticks;
     /* Counts the ticks since the program's stdin was closed to make it exit and flush its output.
      * It is 0 until then. */

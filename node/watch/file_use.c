@@ -1,65 +1,20 @@
 #include "watch/file_use.h"
 
 #include "base/hash.h"
+#include "watch/folder.h"
+#include "watch/process.h"
+#include "watch/tool_files.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <netinet/in.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/un.h>
-#include <unistd.h>
 
-struct file {
-    char path[PATH_MAX];
-    uint64_t key; /* It survives a rename. */
-    bool is_directory, is_regular, is_empty;
-};
-
-static bool identify(const char *path, struct file *f)
-{
-    struct statx s = {0};
-    if (statx(AT_FDCWD, path, 0, STATX_BASIC_STATS | STATX_BTIME, &s) != 0)
-        return false;
-    f->key =
-        hash_word(hash_word(hash_word(hash_word(0, s.stx_dev_minor), s.stx_dev_major), s.stx_ino),
-                  s.stx_btime.tv_nsec);
-    f->is_directory = S_ISDIR(s.stx_mode);
-    f->is_regular = S_ISREG(s.stx_mode);
-    f->is_empty = f->is_regular && s.stx_size == 0;
-    errno = 0;
-    return s.stx_nlink > 0 && (f->is_directory || f->is_regular || S_ISFIFO(s.stx_mode));
-}
-
-/* Returns false unless the descriptor belongs to a file, a directory or a named pipe. */
-static bool find_file(pid_t pid, int fd, struct file *f)
-{
-    char link[64];
-    (void)snprintf(link, sizeof link, "/proc/%d/fd/%d", pid, fd);
-    const ssize_t n = readlink(link, f->path, sizeof f->path - 1);
-    f->path[n > 0 ? n : 0] = 0;
-    return f->path[0] == '/' && identify(link, f);
-}
-
-static uint64_t name_key(const struct file *directory, const char *name)
-{
-    return hash_bytes(hash_word(directory->key, 1), bytes_str(name));
-}
-
-/* Language runtimes share compiled code and profiles between all of their processes. */
-static bool is_cache(const char *path)
-{
-    static const char *const parts[] = {"/__pycache__", ".pyc",  "/.cache/", "/node-compile-cache",
-                                        "/hsperfdata_", "/tsx-", ".gcda",    ".profraw"};
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        if (strstr(path, parts[i]))
-            return true;
-    return false;
-}
+/* Every node that is not watched counts as a writer of this key. */
+enum { UNKNOWN_FILES = 0 };
 
 static void report_channel(struct file_use *u, const char *action, const char *path,
                            const char *other_action)
@@ -71,23 +26,25 @@ static void report_channel(struct file_use *u, const char *action, const char *p
                    action, path, other_action);
 }
 
-static void check_copy(struct file_use *u, bool saved)
+static bool is_foreign(const struct file_use *u, uint64_t key, const char *path)
 {
-    if (!saved)
-        (void)snprintf(u->why, sizeof u->why,
-                       "could not be tested, because Orrery failed to copy its synced files: %s.",
-                       strerror(errno));
+    return writers_include_other(&u->writers, key) && !tool_files_contain(path);
 }
 
 /* --- Contents --- */
 
-static void check_read(struct file_use *u, const struct file *f)
+static bool is_empty(const struct file *f)
 {
-    if (f->is_empty || is_cache(f->path))
+    return S_ISREG(f->mode) && f->size == 0;
+}
+
+void file_use_read(struct file_use *u, const struct file *f)
+{
+    if (is_empty(f) || S_ISDIR(f->mode))
         return;
-    if (writers_include_other(&u->writers, f->key))
+    if (is_foreign(u, f->key, f->path))
         report_channel(u, "read the shared file", f->path, "which another node had written");
-    else if (synced_files_lost_outside(&u->synced, f->key))
+    else if (synced_files_lost_outside(&u->synced, f) && !tool_files_contain(f->path))
         (void)snprintf(u->why, sizeof u->why,
                        "read %.160s, which had unsynced writes when the power failed. Orrery can "
                        "undo such writes only in the node's working directory, so keep the file "
@@ -95,98 +52,90 @@ static void check_read(struct file_use *u, const struct file *f)
                        f->path);
 }
 
-void file_use_read(struct file_use *u, pid_t pid, int fd)
+static bool can_lose_writes(const struct file_use *u, const struct file *f)
 {
-    struct file f;
-    if (find_file(pid, fd, &f))
-        check_read(u, &f);
+    return S_ISREG(f->mode) && (u->started || synced_files_contain(&u->synced, f->path));
 }
 
-/* O_SYNC includes the bit of O_DSYNC. */
-static bool writes_through(pid_t pid, int fd)
+void file_use_write(struct file_use *u, const struct file *f, struct file_range range, bool syncs)
 {
-    char path[64], text[128] = "";
-    (void)snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", pid, fd);
-    const int info = open(path, O_RDONLY | O_CLOEXEC);
-    const char *flags = read(info, text, sizeof text - 1) > 0 ? strstr(text, "flags:") : NULL;
-    close(info);
-    return flags && (strtol(flags + strlen("flags:"), NULL, 8) & O_DSYNC);
-}
-
-void file_use_write(struct file_use *u, pid_t pid, int fd, bool syncs)
-{
-    struct file f;
-    if (!find_file(pid, fd, &f))
-        return;
     if (u->started)
-        writers_add(&u->writers, f.key, f.is_empty);
-    if (!f.is_regular)
+        writers_add(&u->writers, f->key, is_empty(f));
+    if (!can_lose_writes(u, f))
         return;
-    syncs = syncs || writes_through(pid, fd);
-    if (synced_files_contain(&u->synced, f.path))
-        check_copy(u, !syncs || synced_files_sync(&u->synced, f.path, true));
-    else if (u->started && !syncs)
-        synced_files_write_outside(&u->synced, f.key, f.is_empty);
+    if (syncs)
+        synced_files_sync(&u->synced, f);
+    else
+        synced_files_change(&u->synced, f, range);
 }
 
-/* Writes to shared memory make no call, so even a mapping from before the start counts. The
- * exception is one in a hidden folder, where build tools keep their counters and locks. */
-void file_use_map(struct file_use *u, pid_t pid, int fd, bool writable)
+/* Writes to shared memory make no call, so even a mapping from before the start counts. */
+void file_use_map(struct file_use *u, const struct file *f, bool writable)
 {
-    struct file f;
-    if (!find_file(pid, fd, &f) || (!u->started && strstr(f.path, "/.")))
-        return;
-    check_read(u, &f);
+    file_use_read(u, f);
     if (writable)
-        writers_add(&u->writers, f.key, false);
+        writers_add(&u->writers, f->key, is_empty(f));
+    if (writable && can_lose_writes(u, f))
+        synced_files_map(&u->synced, f);
 }
 
 /* --- Names --- */
 
-void file_use_create(struct file_use *u, pid_t pid, int directory, const char *name, bool exclusive)
+static void set_creator(struct file_use *u, const struct file_name *name, bool is_log)
 {
-    char path[PATH_MAX + 64];
-    struct file parent;
-    if (!u->started || strncmp(name, "/proc/", strlen("/proc/")) == 0)
+    if (!u->started || tool_files_contain(name->file.path))
         return;
-    if (name[0] == '/')
-        (void)snprintf(path, sizeof path, "/%s", name);
-    else if (directory == AT_FDCWD)
-        (void)snprintf(path, sizeof path, "/proc/%d/cwd/%s", pid, name);
-    else
-        (void)snprintf(path, sizeof path, "/proc/%d/fd/%d/%s", pid, directory, name);
-    const bool exists = faccessat(AT_FDCWD, path, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
-    char *base = strrchr(path, '/');
-    *base++ = 0;
-    /* Libraries that rotate logs look for the names of the older ones. */
-    if (is_cache(name) || strcasestr(base, "log") || !identify(path, &parent))
-        return;
-    if (!exists) {
-        writers_add(&u->writers, parent.key, false);
-        writers_add(&u->writers, name_key(&parent, base), true);
-    } else if (exclusive && writers_include_other(&u->writers, name_key(&parent, base))) {
-        report_channel(u, "competed for the shared file", name, "which another node had created");
+    if (is_log) {
+        writers_clear(&u->writers, name->key);
+    } else {
+        writers_add(&u->writers, name->folder_key, false);
+        writers_add(&u->writers, name->key, true);
     }
 }
 
-/* Python lists each folder from which it imports, and the nodes may keep their output there. */
-void file_use_list(struct file_use *u, pid_t pid, int fd)
+/* Even a failed attempt claims the name, because an earlier run may have left the file behind. */
+static void compete(struct file_use *u, const struct file_name *name)
 {
-    struct file f;
-    if (!u->started || !find_file(pid, fd, &f) || is_cache(f.path) ||
-        !writers_include_other(&u->writers, f.key))
+    if (u->started && name->exists && is_foreign(u, name->key, name->file.path))
+        report_channel(u, "competed for the shared file", name->file.path,
+                       "which another node had tried to create first");
+    else
+        set_creator(u, name, false);
+}
+
+void file_use_create(struct file_use *u, const struct file_name *name, int flags)
+{
+    synced_files_create(&u->synced, name);
+    if (flags & O_EXCL)
+        compete(u, name);
+    else if (!name->exists || (flags & O_APPEND))
+        set_creator(u, name, flags & O_APPEND);
+}
+
+void file_use_rename(struct file_use *u, const struct file_name *from, const struct file_name *to,
+                     unsigned flags)
+{
+    synced_files_rename(&u->synced, from, to, flags);
+    if (to->exists && (flags & RENAME_NOREPLACE))
+        compete(u, to);
+    else if (from->exists) /* A rotated log is still a log. */
+        set_creator(u, to, !writers_exist(&u->writers, from->key));
+}
+
+void file_use_list(struct file_use *u, const struct file *folder)
+{
+    if (!u->started || !is_foreign(u, folder->key, folder->path))
         return;
-    bool has_code = false, has_foreign_name = false;
-    DIR *entries = opendir(f.path);
-    for (const struct dirent *e; entries && !has_code && (e = readdir(entries));) {
-        has_code = fnmatch("*.py", e->d_name, 0) == 0;
-        has_foreign_name |= writers_include_other(&u->writers, name_key(&f, e->d_name));
-    }
+    bool has_foreign_name = false;
+    DIR *entries = opendir(folder->path);
+    for (const struct dirent *e; entries && !has_foreign_name && (e = readdir(entries));)
+        has_foreign_name =
+            writers_include_other(&u->writers, file_name_key(folder->key, e->d_name));
     if (entries)
         closedir(entries);
-    if (has_foreign_name && !has_code)
-        report_channel(u, "listed the shared folder", f.path,
-                       "in which another node had created files");
+    if (has_foreign_name && !tool_files_are_imported_from(folder->path))
+        report_channel(u, "listed the shared folder", folder->path,
+                       "in which another node had created files that are not opened for appending");
 }
 
 void file_use_address(struct file_use *u, const struct sockaddr_storage *address, bool binds)
@@ -206,30 +155,51 @@ void file_use_address(struct file_use *u, const struct sockaddr_storage *address
         report_channel(u, "used a socket to reach", name, "where another node was listening");
 }
 
-/* --- Durability --- */
+/* --- Programs that cannot be watched --- */
 
-void file_use_sync_all(struct file_use *u)
+/* Every snap starts through this helper, which needs privileges that a filter rules out. */
+void file_use_execute(struct file_use *u, const char *path)
 {
-    check_copy(u, synced_files_sync_all(&u->synced));
+    if (strcmp(basename(path), "snap-confine") != 0)
+        return;
+    if (!u->started)
+        u->obstacle = "it cannot watch a program that is installed as a snap";
+    (void)snprintf(u->why, sizeof u->why,
+                   "started a snap, which cannot run while Orrery watches the program's files. "
+                   "Install that tool in another way.");
 }
 
-bool file_use_sync(struct file_use *u, pid_t pid, int fd)
+void file_use_start_unwatched(struct file_use *u)
 {
-    struct file f;
-    errno = 0;
-    if (!find_file(pid, fd, &f)) {
-        if (errno == EACCES) /* A process may hide its descriptors. */
-            file_use_sync_all(u);
-        return false;
-    }
-    if (synced_files_contain(&u->synced, f.path))
-        check_copy(u, synced_files_sync(&u->synced, f.path, false));
-    else
-        synced_files_sync_outside(&u->synced, f.key);
-    return f.is_regular || f.is_directory;
+    u->bytes_stored_at_start = UINT64_MAX;
+    synced_files_note_problem(&u->synced, u->obstacle, false);
+    writers_add(&u->writers, UNKNOWN_FILES, false);
+    folder_mark_unused(u->synced.folder);
 }
 
-void file_use_lose_power(struct file_use *u)
+void file_use_check_unwatched(struct file_use *u, pid_t program)
 {
-    check_copy(u, synced_files_lose_power(&u->synced));
+    const uint64_t stored = process_bytes_stored(program);
+    if (u->bytes_stored_at_start == UINT64_MAX)
+        u->bytes_stored_at_start = stored;
+    if (stored <= u->bytes_stored_at_start || folder_is_used(u->synced.folder))
+        return;
+    synced_files_note_problem(&u->synced, u->obstacle, true);
+    if (writers_include_other(&u->writers, UNKNOWN_FILES))
+        (void)snprintf(
+            u->why, sizeof u->why,
+            "wrote to a file outside its working directory. Orrery does not know whether "
+            "another node reads that file, because %s. Keep all files in the working "
+            "directory.",
+            u->obstacle);
+}
+
+void file_use_lose_power(struct file_use *u, bool keeps_synced)
+{
+    char problem[SYNCED_PROBLEM_MAX];
+    if (!synced_files_lose_power(&u->synced, keeps_synced, problem))
+        (void)snprintf(u->why, sizeof u->why,
+                       "had written files when the power failed. Orrery cannot undo their unsynced "
+                       "changes, because %s. Test without power failures, or on another machine.",
+                       problem);
 }

@@ -1,7 +1,9 @@
 #include "watch/folder.h"
 
+#include <fcntl.h>
 #include <ftw.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
 static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *where)
 {
@@ -28,4 +30,15 @@ static int stop_at_file(const char *path, const struct stat *status, int type, s
 bool folder_has_files(const char *folder)
 {
     return nftw(folder, stop_at_file, 16, FTW_PHYS | FTW_MOUNT) > 0;
+}
+
+void folder_mark_unused(const char *folder)
+{
+    (void)utimensat(AT_FDCWD, folder, (struct timespec[2]){{0}}, 0);
+}
+
+bool folder_is_used(const char *folder)
+{
+    struct stat status;
+    return (stat(folder, &status) == 0 && status.st_mtime != 0) || folder_has_files(folder);
 }

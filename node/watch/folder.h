@@ -6,5 +6,8 @@
 
 void folder_empty(const char *folder);
 bool folder_has_files(const char *folder);
+/* A folder is used if it has files, or if its entries have changed since it was marked. */
+void folder_mark_unused(const char *folder);
+bool folder_is_used(const char *folder);
 
 #endif

@@ -1,18 +1,18 @@
 #include "watch/watch.h"
 
-#include <dirent.h>
+#include "watch/calls.h"
+
 #include <errno.h>
-#include <fcntl.h>
 #include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
-#include <stdio.h>
+#include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
-#include <sys/uio.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #ifdef __aarch64__
@@ -21,59 +21,16 @@
 #define ARCHITECTURE AUDIT_ARCH_X86_64
 #endif
 
-/* The other descriptors are the standard streams and those of the native launcher and the C library
- * in starters/. They carry every message, so suspending their calls would be slow. */
-enum { FIRST_WATCHED_FD = 3, WATCHED_FDS_END = 1000 };
-enum { NONE = -1, EXIT_NOT_STARTED = 127 };
-
-enum action { READ, WRITE, COPY, MAP, LIST, CREATE, SYNC, SYNC_ALL, BIND, CONNECT, REFUSE };
-
-static const struct watched_call {
-    int number;
-    enum action action;
-    /* The positions of arguments. `object` is a descriptor, a path or an address, and `other` is
-     * the source of a copy, the directory of a path or the size of an address. */
-    int object, other, flags;
-    uint32_t required; /* If this is not 0, the call matters only with one of these flags. */
-} calls[] = {
-    {SYS_read, READ, 0, NONE, NONE, 0},
-    {SYS_readv, READ, 0, NONE, NONE, 0},
-    {SYS_pread64, READ, 0, NONE, NONE, 0},
-    {SYS_preadv, READ, 0, NONE, NONE, 0},
-    {SYS_preadv2, READ, 0, NONE, NONE, 0},
-    {SYS_write, WRITE, 0, NONE, NONE, 0},
-    {SYS_writev, WRITE, 0, NONE, NONE, 0},
-    {SYS_pwrite64, WRITE, 0, NONE, NONE, 0},
-    {SYS_pwritev, WRITE, 0, NONE, NONE, 0},
-    {SYS_pwritev2, WRITE, 0, NONE, 5, 0},
-    {SYS_sendfile, COPY, 0, 1, NONE, 0},
-    {SYS_copy_file_range, COPY, 2, 0, NONE, 0},
-    {SYS_mmap, MAP, 4, NONE, 3, MAP_SHARED},
-    {SYS_getdents64, LIST, 0, NONE, NONE, 0},
-    {SYS_openat, CREATE, 1, 0, 2, O_CREAT},
-    {SYS_mkdirat, CREATE, 1, 0, NONE, 0},
-    {SYS_renameat, CREATE, 3, 2, NONE, 0},
-    {SYS_renameat2, CREATE, 3, 2, NONE, 0},
-#ifdef SYS_open
-    {SYS_open, CREATE, 0, NONE, 1, O_CREAT},
-    {SYS_creat, CREATE, 0, NONE, NONE, 0},
-    {SYS_mkdir, CREATE, 0, NONE, NONE, 0},
-    {SYS_rename, CREATE, 1, NONE, NONE, 0},
+#ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV /* It was added in Linux 5.19. */
+#define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif
-    {SYS_fsync, SYNC, 0, NONE, NONE, 0},
-    {SYS_fdatasync, SYNC, 0, NONE, NONE, 0},
-    {SYS_msync, SYNC_ALL, NONE, NONE, 2, MS_SYNC},
-    {SYS_syncfs, SYNC_ALL, NONE, NONE, NONE, 0},
-    {SYS_sync, SYNC_ALL, NONE, NONE, NONE, 0},
-    {SYS_bind, BIND, 1, 2, NONE, 0},
-    {SYS_connect, CONNECT, 1, 2, NONE, 0},
-    {SYS_sendto, CONNECT, 4, 5, 5, UINT32_MAX},
-    /* A ring would hide the program's syncs. Containers forbid it too, so runtimes do without. */
-    {SYS_io_uring_setup, REFUSE, NONE, NONE, NONE, 0},
-};
-enum { CALLS = sizeof calls / sizeof *calls, INSTRUCTIONS_PER_CALL = 6 };
 
-/* --- Starting the program --- */
+/* The standard streams carry every message, so suspending their calls would be slow. The same holds
+ * for the reserved descriptors, which the native launcher and the C library in starters/ use. */
+enum { FIRST_WATCHED_FD = 3, FIRST_RESERVED_FD = 1000, RESERVED_FDS_END = 1004 };
+enum { INSTRUCTIONS_PER_CALL = 7, EXIT_NOT_STARTED = 127 };
+
+/* --- The filter --- */
 
 #define LOAD(field) (struct sock_filter) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, field)
 #define JUMP(test, value, yes, no)                                                                 \
@@ -82,7 +39,8 @@ enum { CALLS = sizeof calls / sizeof *calls, INSTRUCTIONS_PER_CALL = 6 };
 
 static uint32_t argument_offset(int position)
 {
-    return (uint32_t)(offsetof(struct seccomp_data, args) + (size_t)position * sizeof(uint64_t));
+    return (uint32_t)(offsetof(struct seccomp_data, args) +
+                      (size_t)(position - 1) * sizeof(uint64_t));
 }
 
 static struct sock_filter *put_test(const struct watched_call *c, struct sock_filter *at)
@@ -91,35 +49,70 @@ static struct sock_filter *put_test(const struct watched_call *c, struct sock_fi
     if (c->required) {
         *at++ = LOAD(argument_offset(c->flags));
         *at++ = JUMP(BPF_JSET, c->required, 0, 1);
-    } else if (c->action == READ || c->action == WRITE) {
-        *at++ = LOAD(argument_offset(c->object));
-        *at++ = JUMP(BPF_JGE, FIRST_WATCHED_FD, 0, 2);
-        *at++ = JUMP(BPF_JGE, WATCHED_FDS_END, 1, 0);
+    } else if (c->is_frequent) {
+        *at++ = LOAD(argument_offset(c->fd));
+        *at++ = JUMP(BPF_JGE, FIRST_WATCHED_FD, 0, 3);
+        *at++ = JUMP(BPF_JGE, RESERVED_FDS_END, 1, 0);
+        *at++ = JUMP(BPF_JGE, FIRST_RESERVED_FD, 1, 0);
     }
-    *at++ = RETURN(c->action == REFUSE ? SECCOMP_RET_ERRNO | ENOSYS : SECCOMP_RET_USER_NOTIF);
+    *at++ = RETURN(c->describe ? SECCOMP_RET_USER_NOTIF : SECCOMP_RET_ERRNO | ENOSYS);
     *at++ = RETURN(SECCOMP_RET_ALLOW);
     *start = JUMP(BPF_JEQ, (uint32_t)c->number, 0, (uint8_t)(at - start - 1));
     return at;
 }
 
-/* Returns the listener, or -1. The flag TSYNC_ESRCH has no effect here, but it makes those kernels
- * refuse that could not resume a suspended call. */
+/* Returns the listener, or -1 with errno set. The flag TSYNC_ESRCH has no effect here, but it makes
+ * those kernels refuse that could not resume a suspended call. WAIT_KILLABLE_RECV shortens the time
+ * in which a signal can make a suspended call fail with EINTR. */
 static int install_filter(void)
 {
-    struct sock_filter code[5 + CALLS * INSTRUCTIONS_PER_CALL], *at = code;
+    const unsigned long flags = SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW |
+                                SECCOMP_FILTER_FLAG_TSYNC_ESRCH;
+    struct sock_filter code[5 + WATCHED_CALLS_MAX * INSTRUCTIONS_PER_CALL], *at = code;
     *at++ = LOAD(offsetof(struct seccomp_data, arch));
     *at++ = JUMP(BPF_JEQ, ARCHITECTURE, 1, 0);
     *at++ = RETURN(SECCOMP_RET_ALLOW);
     *at++ = LOAD(offsetof(struct seccomp_data, nr));
-    for (size_t i = 0; i < CALLS; i++)
-        at = put_test(&calls[i], at);
+    for (size_t i = 0; calls_get(i); i++)
+        at = put_test(calls_get(i), at);
     *at++ = RETURN(SECCOMP_RET_ALLOW);
+    const struct sock_fprog filter = {(unsigned short)(at - code), code};
     (void)prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-    return (int)syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
-                        SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW |
-                            SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
-                        &(struct sock_fprog){(unsigned short)(at - code), code});
+    long listener = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
+                            flags | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, &filter);
+    if (listener < 0 && errno == EINVAL)
+        listener = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &filter);
+    return (int)listener;
 }
+
+/* A filter cannot be removed, so a child process tries it. */
+static int try_filter(void)
+{
+    int status = 0;
+    const pid_t child = fork();
+    if (child == 0)
+        _exit(install_filter() < 0 ? errno : 0);
+    while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (child < 0)
+        return -1;
+    return WIFEXITED(status) ? WEXITSTATUS(status) : ENOSYS;
+}
+
+const char *watch_find_obstacle(void)
+{
+    static int error = -1; /* It stays negative until a child process could be started. */
+    if (error < 0)
+        error = try_filter();
+    if (error == EBUSY)
+        return "it cannot watch files inside another seccomp supervisor, such as WSL's mirrored "
+               "networking";
+    return error > 0 ? "it cannot watch files without seccomp notifications, which need Linux 5.7 "
+                       "and no emulator"
+                     : NULL;
+}
+
+/* --- Starting the program --- */
 
 /* A message on the channel has an errno value, or else 0 and the listener. */
 struct start_message {
@@ -138,21 +131,24 @@ static void start_message_init(struct start_message *m)
                                            .msg_controllen = sizeof m->control}};
 }
 
-void watch_exec(int channel, char *const *argv, char *const *environment, bool watched)
+static bool send_listener(int channel, int listener)
 {
-    const int listener = watched ? install_filter() : -1;
-    if (listener >= 0) {
-        struct start_message m;
-        start_message_init(&m);
-        struct cmsghdr *rights = CMSG_FIRSTHDR(&m.header);
-        *rights = (struct cmsghdr){.cmsg_len = CMSG_LEN(sizeof listener),
-                                   .cmsg_level = SOL_SOCKET,
-                                   .cmsg_type = SCM_RIGHTS};
-        memcpy(CMSG_DATA(rights), &listener, sizeof listener);
-        if (sendmsg(channel, &m.header, MSG_NOSIGNAL) < 0)
-            watch_give_up(channel);
-    }
-    (void)execvpe(argv[0], argv, environment);
+    struct start_message m;
+    start_message_init(&m);
+    struct cmsghdr *rights = CMSG_FIRSTHDR(&m.header);
+    *rights = (struct cmsghdr){
+        .cmsg_len = CMSG_LEN(sizeof listener), .cmsg_level = SOL_SOCKET, .cmsg_type = SCM_RIGHTS};
+    memcpy(CMSG_DATA(rights), &listener, sizeof listener);
+    return listener >= 0 && sendmsg(channel, &m.header, MSG_NOSIGNAL) >= 0;
+}
+
+void watch_exec(int channel, char *const *argv, char **environment, const struct file_use *u)
+{
+    environ = environment;
+    if (u->obstacle) /* Python's own files could not be told apart from the program's. */
+        (void)setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
+    if (u->obstacle || send_listener(channel, install_filter()))
+        (void)execvp(argv[0], argv);
     watch_give_up(channel);
 }
 
@@ -163,96 +159,35 @@ void watch_give_up(int channel)
     _exit(EXIT_NOT_STARTED);
 }
 
-/* A snap starts through a privileged helper, and a process with a filter cannot gain privileges. */
-bool watch_is_possible(char *const *argv)
-{
-    char script[4096] = "";
-    bool uses_snap = strncmp(argv[0], "/snap/", strlen("/snap/")) == 0;
-    const int fd = open(argv[0], O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    const bool is_script = read(fd, script, sizeof script - 1) > 0 && script[0] != '\177';
-    close(fd);
-    DIR *snaps = opendir("/snap/bin");
-    for (const struct dirent *e; snaps && (e = readdir(snaps));) {
-        uses_snap |= e->d_name[0] != '.' && is_script && strstr(script, e->d_name);
-        for (char *const *word = argv + 1; e->d_name[0] != '.' && *word; word++)
-            uses_snap |= strcmp(basename(*word), e->d_name) == 0;
-    }
-    if (snaps)
-        closedir(snaps);
-    return !uses_snap;
-}
-
-int watch_await_start(int channel, int *listener)
+int watch_await_start(int channel, struct file_use *u, int *listener)
 {
     *listener = -1;
-    for (;;) {
+    while (*listener < 0 || !*u->why) {
         struct start_message m;
-        start_message_init(&m);
-        const ssize_t n = recvmsg(channel, &m.header, MSG_CMSG_CLOEXEC);
-        if (n < 0 && errno == EINTR)
+        struct pollfd fds[] = {{channel, POLLIN, 0}, {*listener, POLLIN, 0}};
+        (void)poll(fds, 2, -1);
+        if (fds[1].revents & POLLIN) /* The filter also suspends the first execve(). */
+            watch_handle_call(*listener, u, false);
+        if (!fds[0].revents)
             continue;
-        if (n <= 0 || m.error)
+        start_message_init(&m);
+        if (recvmsg(channel, &m.header, MSG_CMSG_CLOEXEC) <= 0 || m.error)
             return m.error;
         if (m.header.msg_flags & MSG_CTRUNC)
             return EMFILE;
         memcpy(listener, m.control + CMSG_LEN(0), sizeof *listener);
     }
+    return 0;
 }
 
 /* --- Handling its calls --- */
-
-/* The result may be shorter, if the program's memory ends. */
-static bool read_memory(pid_t pid, uint64_t address, void *into, size_t size)
-{
-    char path[40];
-    (void)snprintf(path, sizeof path, "/proc/%d/mem", pid);
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const ssize_t n = pread(fd, into, size, (off_t)address);
-    close(fd);
-    return n > 0;
-}
-
-/* Returns whether the call is a sync that has now taken effect. */
-static bool describe_call(const struct watched_call *c, const struct seccomp_notif *call,
-                          struct file_use *u)
-{
-    const __u64 *arguments = call->data.args;
-    const uint64_t object = c->object == NONE ? 0 : arguments[c->object],
-                   flags = c->flags == NONE ? 0 : arguments[c->flags];
-    const int other = c->other == NONE ? AT_FDCWD : (int)arguments[c->other];
-    const pid_t pid = (pid_t)call->pid;
-    if (c->action == READ || c->action == COPY)
-        file_use_read(u, pid, c->action == COPY ? other : (int)object);
-    if (c->action == WRITE || c->action == COPY)
-        file_use_write(u, pid, (int)object, flags & (RWF_DSYNC | RWF_SYNC));
-    if (c->action == MAP && !(flags & MAP_ANONYMOUS))
-        file_use_map(u, pid, (int)object, arguments[2] & PROT_WRITE);
-    if (c->action == LIST)
-        file_use_list(u, pid, (int)object);
-    if (c->action == CREATE) {
-        char name[PATH_MAX] = "";
-        if (read_memory(pid, object, name, sizeof name - 1))
-            file_use_create(u, pid, other, name, flags & O_EXCL);
-    }
-    if (c->action == BIND || c->action == CONNECT) {
-        struct sockaddr_storage address = {0};
-        if ((size_t)other < sizeof address && read_memory(pid, object, &address, (size_t)other))
-            file_use_address(u, &address, c->action == BIND);
-    }
-    if (c->action == SYNC_ALL)
-        file_use_sync_all(u);
-    return c->action == SYNC_ALL || (c->action == SYNC && file_use_sync(u, pid, (int)object));
-}
 
 void watch_handle_call(int listener, struct file_use *u, bool simulated)
 {
     struct seccomp_notif call = {0};
     if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0)
         return; /* A signal has interrupted the call. */
-    const struct watched_call *c = calls;
-    while (c->number != call.data.nr)
-        c++;
-    const bool synced = describe_call(c, &call, u);
+    const bool synced = calls_describe(&call, u);
     struct seccomp_notif_resp response = {.id = call.id};
     if (!synced || !simulated)
         response.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;

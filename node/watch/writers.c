@@ -30,6 +30,21 @@ void writers_add(const struct writers *w, uint64_t key, bool replaces)
     (void)ignored;
 }
 
+void writers_clear(const struct writers *w, uint64_t key)
+{
+    char path[PATH_MAX], writer[PATH_MAX];
+    look_up(w, key, path, writer);
+    if (*writer)
+        (void)unlink(path);
+}
+
+bool writers_exist(const struct writers *w, uint64_t key)
+{
+    char path[PATH_MAX], writer[PATH_MAX];
+    look_up(w, key, path, writer);
+    return *writer;
+}
+
 bool writers_include_other(const struct writers *w, uint64_t key)
 {
     char path[PATH_MAX], writer[PATH_MAX];

@@ -13,6 +13,8 @@ struct writers {
 
 /* Adds this node to the writers of `key`. If it `replaces` the contents, it is the only writer. */
 void writers_add(const struct writers *w, uint64_t key, bool replaces);
+void writers_clear(const struct writers *w, uint64_t key);
+bool writers_exist(const struct writers *w, uint64_t key);
 bool writers_include_other(const struct writers *w, uint64_t key);
 
 #endif

@@ -9,6 +9,7 @@
 #include "base/check.h"
 #include "base/must.h"
 #include "check/budget.h"
+#include "check/review.h"
 #include "history.pb-c.h"
 #include "history/consistency.h"
 #include "history/registers/linear.h"
@@ -26,6 +27,9 @@ enum {
     STEPS_END = 2000000,
     SLICES_END = 200, /* Of a judge of whole histories. */
     SMALLEST_STEPS_LIVE = 20000,
+    /* A search that needs more steps than this is left to reviews, if those are allowed. */
+    STEPS_BEFORE_REVIEWS = 100000,
+    STEPS_PER_OPERATION = 8,
 };
 
 /* Whose fate is not told by then is unknown; if it is told later, that is not used. */
@@ -55,10 +59,14 @@ struct clients_check {
     struct check *check;
     struct history history;
     struct linear linear;
-    bool whole; /* It is kept, and judged at the end; */
-    bool all;   /* or of every store kept, and left to whoever asked. */
-    bool begun; /* A node that serves has started. */
-    bool stopped;
+    bool streams;   /* The search runs as the replies arrive. */
+    uint64_t steps; /* How many steps that search has taken. */
+    struct review_backlog backlog;
+    char undecided[160]; /* Why the latest search of the whole history had no result, or empty. */
+    bool whole;          /* The history is kept. */
+    bool all;            /* It covers every store, and the caller checks it. */
+    bool begun;          /* A node that serves has started. */
+    bool stopped, refuted;
     char why[160];       /* It was. */
     uint64_t told_ns;    /* Stopped by a hole: up to then all was told. Else NS_NEVER. */
     uint32_t *stores;    /* By key: in which it is. */
@@ -75,6 +83,7 @@ struct clients_check *clients_check_new(struct check *c)
 {
     struct clients_check *cs = must_alloc(1, sizeof *cs);
     cs->check = c;
+    cs->streams = true;
     history_init(&cs->history, true);
     cs->history.conditional = true;
     linear_init(&cs->linear, &cs->history, true);
@@ -98,8 +107,16 @@ void clients_check_free(struct clients_check *cs)
 void clients_check_keep(struct clients_check *cs, bool all)
 {
     CHECK(!cs->begun);
+    cs->streams = false;
     cs->whole = true;
     cs->all = all;
+}
+
+void check_allow_reviews(struct check *c)
+{
+    CHECK(!c->clients->begun);
+    c->clients->whole = true;
+    c->clients->linear.owns = false;
 }
 
 struct history *clients_check_history(struct clients_check *cs, char *why, size_t why_size)
@@ -122,6 +139,12 @@ static bool serves(const struct witness *s)
            witness_find_guarantee(s, PROMISE_LINEARIZABLE);
 }
 
+static void await_review(struct clients_check *cs, uint64_t event)
+{
+    cs->backlog.from = cs->backlog.from ? cs->backlog.from : event;
+    cs->backlog.is_due = true;
+}
+
 __attribute__((format(printf, 2, 3))) static void stop(struct clients_check *cs, const char *format,
                                                        ...)
 {
@@ -129,6 +152,8 @@ __attribute__((format(printf, 2, 3))) static void stop(struct clients_check *cs,
     if (cs->stopped)
         return;
     cs->stopped = true;
+    if (cs->begun)
+        await_review(cs, cs->check->ordinal);
     va_start(args, format);
     (void)vsnprintf(cs->why, sizeof cs->why, format, args);
     va_end(args);
@@ -199,7 +224,7 @@ static void remember(struct clients_check *cs, const struct asked *asked, struct
     cs->asked[cs->n++].operation = o;
     if (cs->whole)
         operations_add(&cs->history.operations, o);
-    else
+    if (cs->streams)
         linear_invoke(&cs->linear, o);
 }
 
@@ -345,8 +370,10 @@ static void answer(struct clients_check *cs, uint32_t i, const struct entry *e,
     settle(cs, i, FATE_OK);
     if (cs->whole)
         operations_add(&cs->answered, o);
-    else
+    if (cs->streams)
         linear_complete(&cs->linear, o);
+    else
+        await_review(cs, e->ordinal);
 }
 
 void clients_check_set_position(struct clients_check *cs, uint64_t complete_event,
@@ -428,7 +455,7 @@ static void take_found(struct clients_check *cs, const struct entry *e)
         return;
     cs->history.initial = VALUE_ANY;
     cs->history.going = true;
-    if (!cs->whole && cs->history.keys.n > 1)
+    if (cs->streams && cs->history.keys.n > 1)
         stop(cs, "the disk of n%u holds data that clients wrote before this run", e->node);
 }
 
@@ -439,7 +466,7 @@ static uint64_t last_write_before(const struct clients_check *cs, const struct o
                                   uint32_t key)
 {
     uint64_t last = key < cs->linear.n_keys ? cs->linear.last_write[key] : 0;
-    for (uint32_t i = 0; cs->whole && i < cs->history.operations.n; i++) {
+    for (uint32_t i = 0; !cs->streams && i < cs->history.operations.n; i++) {
         const struct operation *w = cs->history.operations.all[i];
         if (!w->stays && w->completed < o->invoked && w->complete_event > last &&
             operation_touches(w, key))
@@ -478,6 +505,7 @@ static void refute_by_state(struct clients_check *cs, struct finding *f, const s
 static void refute(struct clients_check *cs, const struct operations *least, const uint32_t *base)
 {
     struct finding *f = check_find(cs->check, "history", "linearizable");
+    cs->refuted = true;
     if (least->n == 1) {
         refute_by_state(cs, f, least->all[0], base);
         return;
@@ -499,20 +527,41 @@ static void refute(struct clients_check *cs, const struct operations *least, con
     buf_free(&text);
 }
 
+static bool is_search_expensive(const struct clients_check *cs)
+{
+    return cs->steps >
+           STEPS_BEFORE_REVIEWS + (uint64_t)STEPS_PER_OPERATION * cs->history.operations.n;
+}
+
+static void switch_to_reviews(struct clients_check *cs)
+{
+    const struct linear *l = &cs->linear;
+    await_review(cs, l->first == l->last ? cs->check->ordinal
+                                         : l->queue[l->first & (l->cap - 1)].operation->invoked);
+    linear_free(&cs->linear);
+    cs->streams = false;
+}
+
 static void judge(struct clients_check *cs, uint64_t steps)
 {
     if (cs->linear.refuted)
         return;
     if (cs->n && cs->check->now - cs->asked[0].at_ns > patience_ns)
         settle(cs, 0, FATE_UNKNOWN);
-    if (linear_run(&cs->linear, &steps) == PROGRESS_REFUTED) {
+    uint64_t left = steps;
+    enum progress progress = linear_run(&cs->linear, &left);
+    cs->steps += steps - left;
+    if (progress == PROGRESS_REFUTED) {
         struct operations least;
         uint32_t *base = linear_smallest(&cs->linear, SMALLEST_STEPS_LIVE, &least);
         refute(cs, &least, base);
         free(base);
         operations_free(&least);
-    } else if (cs->linear.progress == PROGRESS_TOO_MANY)
+    } else if (cs->whole && (progress == PROGRESS_TOO_MANY || is_search_expensive(cs))) {
+        switch_to_reviews(cs);
+    } else if (progress == PROGRESS_TOO_MANY) {
         stop(cs, "the concurrent operations have too many possible orders to check");
+    }
 }
 
 static void take_trace(struct clients_check *cs, const struct entry *e, enum kind kind)
@@ -525,7 +574,7 @@ static void take_trace(struct clients_check *cs, const struct entry *e, enum kin
         take_invoke(cs, e);
     else
         take_complete(cs, e);
-    if (!cs->whole)
+    if (cs->streams)
         judge(cs, STEPS_LIVE);
 }
 
@@ -560,8 +609,8 @@ static uint64_t judge_whole(struct clients_check *cs)
     consistency_judge(&cs->history, CONSISTENCY_LINEARIZABLE, &budget.patience, &j);
     if (j.verdict == VERDICT_REFUTED)
         refute(cs, &j.example, j.base);
-    else if (j.verdict == VERDICT_UNKNOWN)
-        stop(cs, "%s", j.sentence);
+    (void)snprintf(cs->undecided, sizeof cs->undecided, "%.159s",
+                   j.verdict == VERDICT_UNKNOWN ? j.sentence : "");
     bool tested = j.verdict != VERDICT_NOTHING;
     judgement_free(&j);
     return tested ? cs->history.operations.n : 0;
@@ -582,10 +631,47 @@ static void judge_before_the_hole(struct clients_check *cs)
     (void)judge_whole(cs);
 }
 
+/* A request that is still open may or may not have taken effect. */
+static void set_fate_of_open_requests(struct clients_check *cs, enum fate fate)
+{
+    for (uint32_t i = 0; i < cs->n; i++) {
+        cs->asked[i].operation->fate = fate;
+        operation_settle(cs->asked[i].operation);
+    }
+}
+
+/* Returns how many operations the verdict rests on. */
+static uint64_t review(struct clients_check *cs)
+{
+    uint64_t judged = 0;
+    set_fate_of_open_requests(cs, FATE_UNKNOWN);
+    if (!cs->stopped)
+        judged = judge_whole(cs);
+    else if (cs->told_ns != NS_NEVER)
+        judge_before_the_hole(cs);
+    set_fate_of_open_requests(cs, FATE_OPEN);
+    const char *problem = cs->stopped ? cs->why : *cs->undecided ? cs->undecided : NULL;
+    cs->backlog = (struct review_backlog){problem ? cs->backlog.from : 0, false, problem};
+    return judged;
+}
+
+struct review_backlog check_review_backlog(const struct check *c)
+{
+    return c->clients->refuted ? (struct review_backlog){0} : c->clients->backlog;
+}
+
+void check_review(struct check *c)
+{
+    if (check_review_backlog(c).is_due)
+        (void)review(c->clients);
+}
+
 static uint64_t judge_rest(struct clients_check *cs)
 {
-    judge(cs, STEPS_END);
-    if (!cs->stopped && cs->linear.progress == PROGRESS_MORE)
+    judge(cs, cs->whole ? STEPS_BEFORE_REVIEWS : STEPS_END);
+    if (cs->linear.progress == PROGRESS_MORE && cs->whole)
+        switch_to_reviews(cs);
+    else if (cs->linear.progress == PROGRESS_MORE)
         stop(cs, "the search was abandoned because there are too many orders to try");
     return cs->linear.judged;
 }
@@ -598,12 +684,12 @@ void clients_check_end(struct clients_check *cs)
     if (cs->all || (!any && !cs->stopped))
         return;
     struct finding *f = check_find(cs->check, "history", "linearizable");
-    if (!cs->stopped)
-        f->judged = cs->whole ? judge_whole(cs) : judge_rest(cs);
-    else if (cs->whole && cs->told_ns != NS_NEVER)
-        judge_before_the_hole(cs);
-    if (cs->stopped)
-        finding_unknown(f, "%s", cs->why);
+    if (cs->streams && !cs->stopped)
+        f->judged = judge_rest(cs);
+    if (cs->whole && !cs->refuted && (cs->stopped || !cs->streams))
+        f->judged = review(cs);
+    if (cs->stopped || *cs->undecided)
+        finding_unknown(f, "%s", cs->stopped ? cs->why : cs->undecided);
     finding_proven(f,
                    "each of the %" PRIu64 " operations could have taken effect at one point "
                    "between its invocation and its completion",

@@ -7,7 +7,7 @@
 
 #include "cluster/units.h"
 #include "cluster/wrap.h"
-#include "history/consistency.h"
+#include "history/combined.h"
 #include "history/formats/history_read.h"
 #include "history/logs/delivery.h"
 #include "timeline/schema/text.h"
@@ -71,9 +71,10 @@ struct asked {
     const char *first; /* A value; NULL: not told. */
     struct bank_rules bank;
     double seconds;
-    double until_s;    /* By now_awake(). */
-    char limit[48];    /* The same in words. */
-    uint64_t left_out; /* A recording's requests that are not in its history. */
+    double until_s;           /* By now_awake(). */
+    char limit[48];           /* The same in words. */
+    uint64_t left_out;        /* A recording's requests that are not in its history. */
+    struct history *by_times; /* The other reading of a history that has two orders, or NULL. */
 };
 
 static int exit_code(enum verdict v)
@@ -200,10 +201,16 @@ static bool ends(void *ctx)
     return (double)now_awake() / 1e9 >= a->until_s;
 }
 
-static void start_clock(struct asked *a)
+static void start_clock(struct asked *a, struct history *h, double seconds)
 {
-    (void)snprintf(a->limit, sizeof a->limit, "%g seconds (see --seconds)", a->seconds);
-    a->until_s = (double)now_awake() / 1e9 + a->seconds;
+    (void)snprintf(a->limit, sizeof a->limit, "%g seconds (see --seconds)", seconds);
+    a->until_s = (double)now_awake() / 1e9 + seconds;
+    h->deadline_ns = (uint64_t)(a->until_s * 1e9) + 1;
+}
+
+static double seconds_for_weaker_model(const struct asked *a)
+{
+    return a->seconds < SECONDS_MORE ? a->seconds : SECONDS_MORE;
 }
 
 static void json_judgement(const struct history *h, const char *name, const struct judgement *j,
@@ -275,14 +282,11 @@ static void allow_for_cut(const struct asked *a, const struct history *h, struct
         doubtful |= j->example.all[i]->complete_ns >= a->whole_ns;
     if (j->verdict == VERDICT_REFUTED && !doubtful)
         return;
-    struct judgement open = {.judged = j->judged};
-    memcpy(open.assumed, j->assumed, sizeof open.assumed);
-    judgement_set_verdict(&open, VERDICT_UNKNOWN, "%s; %s", a->cut,
-                          j->verdict == VERDICT_PROVEN
-                              ? "no violation was found up to that point"
-                              : "the missing part could explain what looks wrong");
-    judgement_free(j);
-    *j = open;
+    const bool passes = j->verdict == VERDICT_PROVEN;
+    judgement_withdraw(j);
+    judgement_set_verdict(j, VERDICT_UNKNOWN, "%s; %s", a->cut,
+                          passes ? "no violation was found up to that point"
+                                 : "the missing part could explain what looks wrong");
 }
 
 static void add_assumptions(const struct asked *a, const struct history *h, struct judgement *j)
@@ -296,6 +300,18 @@ static void add_assumptions(const struct asked *a, const struct history *h, stru
                                  counted(a->left_out, "request").text);
 }
 
+static struct judgement judge_model(struct asked *a, struct history *h, enum consistency c)
+{
+    const struct patience patience = {ends, a, a->limit};
+    struct judgement j;
+    start_clock(a, h, a->seconds);
+    consistency_judge(h, c, &patience, &j);
+    start_clock(a, h, seconds_for_weaker_model(a));
+    judgement_try_weaker_models(&j, h, c, &patience);
+    allow_for_cut(a, h, &j);
+    return j;
+}
+
 /* The one that was asked for. Else whether it is linearizable; where it is not, what it is still.
  * The verdict is of the first. */
 static enum verdict judge_history(struct asked *a, struct history *h, const char *unit)
@@ -307,13 +323,15 @@ static enum verdict judge_history(struct asked *a, struct history *h, const char
     enum consistency last = first;
     enum verdict verdict = VERDICT_NOTHING;
     const char *anomaly = NULL; /* Told already. */
-    const struct patience patience = {ends, a, a->limit};
     for (enum consistency c = first; c <= last; c++) {
-        struct judgement j;
-        start_clock(a);
-        h->deadline_ns = (uint64_t)(a->until_s * 1e9) + 1;
-        consistency_judge(h, c, &patience, &j);
-        allow_for_cut(a, h, &j);
+        struct judgement j = judge_model(a, h, c);
+        if (h->has_two_orders) {
+            struct judgement other = {.verdict = VERDICT_UNKNOWN};
+            if (a->by_times)
+                other = judge_model(a, a->by_times, c);
+            judgement_require_agreement(&j, other.verdict);
+            judgement_free(&other);
+        }
         add_assumptions(a, h, &j);
         if (a->json)
             json_judgement(h, consistency_name(c), &j, c == first);
@@ -325,32 +343,59 @@ static enum verdict judge_history(struct asked *a, struct history *h, const char
             verdict = j.verdict;
         if (c == first && !a->chosen && j.verdict == VERDICT_REFUTED) {
             last = consistency_weakest(first);
-            a->seconds = a->seconds < SECONDS_MORE ? a->seconds : SECONDS_MORE;
+            a->seconds = seconds_for_weaker_model(a);
         }
         judgement_free(&j);
     }
     return verdict;
 }
 
-/* All that logs promise. The verdict is that of the whole: as of a recording. */
+/* The verdict of a log as a whole, as of a recording. */
+static enum verdict worst_verdict(const struct delivery *all, uint32_t n)
+{
+    enum verdict worst = VERDICT_NOTHING;
+    for (uint32_t i = 0; i < n; i++) {
+        const enum verdict v = all[i].judgement.verdict;
+        if (v != VERDICT_NOTHING && (worst == VERDICT_NOTHING || v > worst))
+            worst = v;
+    }
+    return worst;
+}
+
+/* Also frees the judgements. */
+static enum verdict take_worst_verdict(struct delivery *all, uint32_t n)
+{
+    const enum verdict worst = worst_verdict(all, n);
+    for (uint32_t i = 0; i < n; i++)
+        judgement_free(&all[i].judgement);
+    return worst;
+}
+
+static enum verdict judge_log_by_times(const struct asked *a)
+{
+    struct delivery all[DELIVERIES + LOG_ANOMALIES];
+    const uint32_t n = a->by_times ? delivery_check(a->by_times, all) : 0;
+    return take_worst_verdict(all, n);
+}
+
+/* All that logs promise. */
 static enum verdict judge_log(const struct asked *a, const struct history *h, const char *unit)
 {
     struct delivery all[DELIVERIES + LOG_ANOMALIES];
-    uint32_t n = delivery_check(h, all);
-    enum verdict verdict = VERDICT_NOTHING;
+    const uint32_t n = delivery_check(h, all);
+    const enum verdict by_lines = worst_verdict(all, n), by_times = judge_log_by_times(a);
     for (uint32_t i = 0; i < n; i++) {
         struct judgement *j = &all[i].judgement;
+        if (h->has_two_orders && j->verdict == by_lines)
+            judgement_require_agreement(j, by_times);
         allow_for_cut(a, h, j);
         add_assumptions(a, h, j);
         if (a->json)
             json_judgement(h, all[i].guarantee, j, i == 0);
         else
             text_judgement(h, all[i].guarantee, j, unit, i == 0, false);
-        if (j->verdict != VERDICT_NOTHING && (verdict == VERDICT_NOTHING || j->verdict > verdict))
-            verdict = j->verdict;
-        judgement_free(j);
     }
-    return verdict;
+    return take_worst_verdict(all, n);
 }
 
 static void print_summary(const struct history *h, enum history_model model, enum verdict verdict)
@@ -406,11 +451,12 @@ static bool has_bank_options(const struct asked *a)
 
 static int check_told(struct asked *a, struct bytes file)
 {
-    struct history h;
+    struct history h, by_times;
     char why[320];
     enum history_model model = a->model;
     history_init(&h, false);
-    h.bank_rules = a->bank;
+    history_init(&by_times, false);
+    h.bank_rules = by_times.bank_rules = a->bank;
     int code;
     if (!history_read(&h, file, &model, why, sizeof why)) {
         code = fail(a->path, why);
@@ -423,9 +469,14 @@ static int check_told(struct asked *a, struct bytes file)
     } else {
         (void)snprintf(why, sizeof why, "the file is truncated at line %u", h.cut);
         a->cut = h.cut ? why : NULL;
+        if (h.has_two_orders && history_read_by_times(&by_times, file, a->model) &&
+            (!a->first || history_set_initial_value(&by_times, a->first)))
+            a->by_times = &by_times;
         code = judge_and_print(a, &h, model, "line ");
         a->cut = NULL;
+        a->by_times = NULL;
     }
+    history_free(&by_times);
     history_free(&h);
     return code;
 }

@@ -4,11 +4,15 @@
 
 #define NATIVE_LAUNCHER "orrery-native"
 
-/* The version of the scheduling rules, which every recording and every printed command names. Any
+/* The version of the scheduling rules, which every recording of a native program names. Any
  * change to the choice of a thread, a deadline, an address, a random number or the environment can
  * alter the run of every seed. Such a change must raise this number, so that Orrery refuses to
  * repeat older runs. tests/programs/native.py pins the output of the current version. */
 enum { SCHEDULING_RULES = 3 };
+
+/* If the first step has this monotonic time, every launcher uses a fixed process ID instead of a
+ * seeded one, as on a machine that has just booted. */
+enum { FRESH_BOOT_US = 1 };
 
 /* The program gets the simulator's whole environment, so that it shows whether it would speak the
  * step protocol by itself. */

@@ -61,11 +61,10 @@ struct try_options {
     uint64_t port;          /* The port of the web page (see cli/common/page.h). */
     bool no_open;
 
-    bool simulated;            /* True if the test runs in the simulator (--sim or --seeds). */
-    uint64_t seeds;            /* The number of seeds to run, or 0 if --seeds was not given. */
-    uint32_t edition;          /* 0 selects the latest. */
-    uint32_t scheduling_rules; /* The version that a printed command names, or 0 for none. */
-    uint32_t jobs;             /* The number of workers. 0 means one per processor. */
+    bool simulated;   /* True if the test runs in the simulator (--sim or --seeds). */
+    uint64_t seeds;   /* The number of seeds to run, or 0 if --seeds was not given. */
+    uint32_t edition; /* 0 selects the latest. */
+    uint32_t jobs;    /* The number of workers. 0 means one per processor. */
     bool no_shrink;
     uint32_t shrink_steps; /* The budget for shrinking (see try_shrink_steps()), or 0. */
     bool sandbox; /* The run has no end and no planned faults, and the user sends the requests. */
@@ -146,8 +145,8 @@ void try_groups_free(struct try_groups *g);
  * flags, so it is safe to store in a recording. */
 void try_options_print(const struct try_options *options, struct buf *into);
 /* Appends the complete command that repeats the test, including the program. `orrery` is the name
- * or path by which the user runs Orrery. The command names the versions that a simulation depends
- * on, so that it also repeats the test in a later release. */
+ * or path by which the user runs Orrery. The command names the edition of a simulation,
+ * so that it also repeats the test in a later release. */
 void try_repeat_print(const char *orrery, const struct try_options *options, struct buf *into);
 
 #endif

@@ -53,10 +53,11 @@ struct history {
     uint32_t cut;     /* The line at which the file ends in mid-operation; 0: it is complete. */
     /* Says how a file's times contradict the order of its lines. It is empty if they agree. */
     char order_note[320];
-    bool unasked;       /* Some operations have a completion but no invocation. */
-    bool empty_start;   /* Keys are assumed to start empty because of the file's format. */
-    bool initial_given; /* The user has stated `initial`, so it is no guess. */
-    uint32_t unread;    /* So many reads told nothing. */
+    bool has_two_orders; /* They contradict it, and either of the two may be right. */
+    bool unasked;        /* Some operations have a completion but no invocation. */
+    bool empty_start;    /* Keys are assumed to start empty because of the file's format. */
+    bool initial_given;  /* The user has stated `initial`, so it is no guess. */
+    uint32_t unread;     /* So many reads told nothing. */
     bool typed; /* Words of keys and values are EDN: a string begins with ", a keyword with :. */
     /* Its queue is checked as a separate queue for each value, so the keys are not names. */
     bool unordered;

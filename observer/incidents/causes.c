@@ -196,6 +196,11 @@ struct causes causes_remaining_of(const struct tracker *t, const struct incident
     return set;
 }
 
+bool causes_end_with(const struct causes *set, uint32_t incident)
+{
+    return set->n > 0 && set->all[set->n - 1].incident == incident;
+}
+
 struct incident *causes_newest(const struct tracker *t, struct causes set)
 {
     while (set.n && set.all[set.n - 1].setting)

@@ -84,6 +84,7 @@ struct causes causes_of_skew(const struct tracker *t, uint32_t node, bool ahead,
 struct causes causes_remaining_of(const struct tracker *t, const struct incident *x);
 void causes_merge(struct causes *into, struct causes more);
 bool causes_contain(const struct causes *set, uint32_t incident);
+bool causes_end_with(const struct causes *set, uint32_t incident); /* It is the newest cause. */
 bool causes_cover(const struct causes *set, const struct causes *subset);
 /* Returns the cause's latest period on a link or node, even if it has ended, or NULL. */
 const struct period *cause_period_at(const struct tracker *t, const struct cause *cause,

@@ -136,6 +136,7 @@ struct incident {
     bool delays;         /* The fault makes links slow or lossy. */
     bool loses_packets;
     bool caused_failure; /* It has been a cause of failed or blocked work. */
+    bool was_decisive;   /* It has been the newest cause of such work. */
     bool caused_loss;    /* It has been a cause of a loss that any incident describes. */
     bool saw_harm;       /* A guarantee was broken meanwhile, although this may not be the cause. */
     struct causes *loss_causes; /* The causes of the loss that this incident describes, or NULL. */

@@ -14,7 +14,7 @@ struct tracker;
 /* Flags for incidents_new() and incidents_of(). They can be combined. */
 enum {
     INCIDENTS_CHECKED = 1, /* Check the invariants, and report each violation as an incident. */
-    /* The run is live, so stop checking invariants if it becomes very long or busy. */
+    /* The run is live, so its checks have limits and may fall behind (checking.h). */
     INCIDENTS_LIVE = 2,
     /* The automatic commands come from a walkthrough or a task, and are part of the account. */
     INCIDENTS_SCRIPTED = 4,
@@ -41,8 +41,6 @@ void incidents_free(struct tracker *t); /* Does nothing if `t` is NULL. */
 bool incidents_read(struct tracker *t, uint64_t limit);
 /* Adds the violations that can be found only once the run has ended. */
 void incidents_finish(struct tracker *t);
-/* Returns why a live run is no longer being checked, or NULL. */
-const char *incidents_unchecked_notice(const struct tracker *t);
 
 /* Returns how many steps the incidents have, not counting background incidents. This is a cheap way
  * to notice a new sentence. */

@@ -177,11 +177,14 @@ Orrery__Incident *account_of_minimal_run(struct tracker *t, const struct finding
                                          Orrery__Incident *evidence);
 
 /* The functions below are defined in violations.c. */
-struct violations *violations_new(bool bounded);
+struct violations *violations_new(bool live);
 void violations_free(struct violations *v);
-void violations_stop(struct tracker *t);
+/* Stops checking if the next event to check is the one that cannot be read. */
+void violations_miss_event(struct tracker *t, uint64_t ordinal);
 void violations_check(struct tracker *t, const struct entry *e);
 void violations_report(struct tracker *t);
 void violations_finish(struct tracker *t);
+/* Returns whether the checks are running, and would have found any violation so far. */
+bool violations_are_ruled_out(const struct tracker *t);
 
 #endif

@@ -35,6 +35,8 @@ static void report_loss(struct tracker *t, const struct excused_loss *lost)
 {
     const struct loss *loss = lost->loss;
     struct incident *x = find_departure(t, lost->node);
+    if (x && x->root.ordinal > t->now.ordinal) /* The checks are behind, and it came later. */
+        x = NULL;
     if (is_narrated(t, lost, x ? x->root.ns : t->now.ns))
         return;
     x = x ? x : incident_open(t, KIND(PROTOCOL), "Lost data");

@@ -271,7 +271,6 @@ struct tracker {
     struct request_counts unlisted;
     struct tracked_ask asks[ASK_SLOTS];
     struct violations *violations;
-    const char *unchecked_notice;
     struct arena arena;
     struct buf event, summary;
 };

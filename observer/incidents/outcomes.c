@@ -52,8 +52,12 @@ static void mark_as_harmful(struct tracker *t, const struct causes *causes)
 {
     for (uint32_t i = 0; i < causes->n; i++) {
         struct incident *x = incident_get(t, causes->all[i].incident);
-        if (x && !x->caused_failure)
-            x->caused_failure = x->changed = true;
+        if (!x)
+            continue;
+        const bool is_decisive = x->was_decisive || causes_end_with(causes, x->id);
+        x->changed |= !x->caused_failure || is_decisive != x->was_decisive;
+        x->caused_failure = true;
+        x->was_decisive = is_decisive;
     }
 }
 

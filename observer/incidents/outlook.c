@@ -153,7 +153,7 @@ static struct outlook past_outlook(const struct incident *x)
     bool is_action = x->kind == KIND(FAULT) || x->kind == KIND(REPAIR) || x->kind == KIND(CHANGE);
     memcpy(o.waiting, x->outlook.waiting, sizeof o.waiting);
     o.n_actions = 0;
-    bool misjudged = x->caused_failure && o.state == STATE(TOLERATED);
+    bool misjudged = x->was_decisive && o.state == STATE(TOLERATED);
     if (misjudged) /* The saved headline may say that the system kept working. */
         memcpy(o.headline, x->outlook.headline, sizeof o.headline);
     if (is_action && (is_unresolved(&o) || misjudged))
@@ -256,6 +256,19 @@ static struct outlook request_outlook(const struct tracker *t, const struct inci
     return o;
 }
 
+/* A fault that the system has survived keeps that outcome, unless work fails without a later fault.
+ */
+static bool keeps_outcome(const struct tracker *t, const struct incident *x,
+                          Orrery__Incident__State state)
+{
+    const struct condition *c = &t->condition;
+    for (const struct problem *p = c->problems; p < c->problems + c->n; p++)
+        if (p->type->severity >= SEVERITY_OF(FAILED) && causes_end_with(&p->causes, x->id))
+            return false;
+    return x->id != t->latest &&
+           (state == STATE(RECOVERED) || state == STATE(TOLERATED) || state == STATE(DETECTED));
+}
+
 /* A fault gets the cluster's verdict only if it is one of the causes. */
 static Orrery__Incident__State state_of_fault(const struct tracker *t, const struct incident *x,
                                               Orrery__Incident__State state)
@@ -308,7 +321,7 @@ struct outlook outlook_now(const struct tracker *t, const struct incident *x)
     } else {
         describe_lasting_fault(t, x, &o);
     }
-    if (x->kind == KIND(FAULT) && !t->hides_bug)
+    if (x->kind == KIND(FAULT) && !t->hides_bug && !keeps_outcome(t, x, o.state))
         o.state = state_of_fault(t, x, o.state);
     if (o.state == STATE(BLOCKED) && replaces_harmful_setting(t, x))
         o.state = STATE(UNFOLDING);

@@ -492,7 +492,7 @@ static bool is_healthy(const struct selection *s, const struct condition *c)
 /* Only a run that is being checked shows that no guarantee has been violated. */
 static void lead_with_health(struct selection *s)
 {
-    bool checked = s->t->violations && !s->t->unchecked_notice;
+    bool checked = violations_are_ruled_out(s->t);
     answer_set_lead(s->why,
                     CLAUSE("%sEvery node is running, and no fault is in effect. This is the latest "
                            "notable event:",

@@ -2,6 +2,7 @@
 #include "incidents/internal.h"
 
 #include "base/must.h"
+#include "incidents/checking.h"
 #include "registry/subject.h"
 
 #include <stdlib.h>
@@ -314,7 +315,7 @@ bool incidents_read(struct tracker *t, uint64_t limit)
             dispatch_event(t, &e);
             continue;
         }
-        violations_stop(t);
+        violations_miss_event(t, t->next_event);
         /* The unreadable events may include a fault, so mark every incident as incomplete. */
         t->events_missing_ns = UINT64_MAX;
         if (t->next_event < oldest)
@@ -342,7 +343,7 @@ struct clause tracker_describe_limit(const struct tracker *t, uint64_t ordinal)
 void incidents_finish(struct tracker *t)
 {
     t->finished = true;
-    if (t->violations && !timeline_goes_on(t->timeline) && !timeline_ends_early(t->timeline))
+    if (t->violations)
         violations_finish(t);
 }
 
@@ -356,6 +357,8 @@ Orrery__Incidents *incidents_read_recording(struct tracker *t, uint64_t until)
     uint64_t revision = 0;
     if (incidents_read(t, until ? until : UINT64_MAX))
         incidents_finish(t);
+    else
+        incidents_review(t);
     Orrery__Incidents *all = incidents_changes_since(t, &revision);
     incidents_free(t);
     return all;

@@ -382,7 +382,7 @@ static void put_condition(struct tracker *t, Orrery__Incidents *into)
 {
     struct builder b = {.t = t};
     into->condition = copy_sentence(&b, t->condition.summary);
-    into->outcomes = allocate(&b, (PROBLEMS_MAX + 1) * sizeof(void *));
+    into->outcomes = allocate(&b, (PROBLEMS_MAX + 2) * sizeof(void *));
     for (size_t i = 0; i < t->condition.n && !t->in_task; i++) {
         const struct problem *p = &t->condition.problems[i];
         Orrery__OpenOutcome *m = new_submessage(&b, &orrery__open_outcome__descriptor);
@@ -398,25 +398,46 @@ static void put_condition(struct tracker *t, Orrery__Incidents *into)
     }
 }
 
-/* No repair brings lost data back, so the newest loss comes before the open outcomes. */
-static void put_loss(struct tracker *t, Orrery__Incidents *into)
+/* Frees the text. */
+static void prepend_failure(struct tracker *t, Orrery__Incidents *into, const struct incident *x,
+                            struct buf *text)
 {
     struct builder b = {.t = t};
-    const struct incident *x = t->in_task ? NULL : losses_find_newest(t);
-    if (!x)
-        return;
     Orrery__OpenOutcome *m = new_submessage(&b, &orrery__open_outcome__descriptor);
-    struct buf text = {0};
-    buf_printf(&text, "Data loss (e%" PRIu64 "): %s.%s", x->root.ordinal, x->harm_headline,
-               x->loss_causes ? " " : "");
-    losses_describe_causes(t, x, &text);
-    buf_append(&text, bytes_of("", 1));
-    m->sentence = copy_sentence(&b, (const char *)text.base);
+    buf_append(text, bytes_of("", 1));
+    m->sentence = copy_sentence(&b, (const char *)text->base);
     m->severity = SEVERITY_OF(FAILED);
     m->event = (double)x->root.ordinal;
     memmove(into->outcomes + 1, into->outcomes, into->n_outcomes++ * sizeof(void *));
     into->outcomes[0] = m;
-    buf_free(&text);
+    buf_free(text);
+}
+
+/* No repair brings lost data back, so the newest loss comes before the open outcomes. */
+static void put_loss(struct tracker *t, Orrery__Incidents *into)
+{
+    const struct incident *x = t->in_task ? NULL : losses_find_newest(t);
+    if (!x)
+        return;
+    struct buf text = {0};
+    buf_printf(&text, "Data loss (e%" PRIu64 "): %s.%s", x->root.ordinal, x->harm_headline,
+               x->loss_causes ? " " : "");
+    losses_describe_causes(t, x, &text);
+    prepend_failure(t, into, x, &text);
+}
+
+/* The first failed check stands for the others, which `why` lists. */
+static void put_violation(struct tracker *t, Orrery__Incidents *into)
+{
+    for (size_t i = 0; i < t->n_incidents; i++) {
+        const struct incident *x = t->incidents[i];
+        if (x->kind != KIND(VIOLATION) || x->outlook.state != STATE(FAILED) || x->background)
+            continue;
+        struct buf text = {0};
+        buf_printf(&text, "Failed check (e%" PRIu64 "): %s.", x->root.ordinal, x->outlook.headline);
+        prepend_failure(t, into, x, &text);
+        return;
+    }
 }
 
 Orrery__Incidents *incidents_condition(struct tracker *t)
@@ -430,6 +451,7 @@ Orrery__Incidents *incidents_condition(struct tracker *t)
         condition_assess(t, 0, &t->condition);
         put_condition(t, &message);
         put_loss(t, &message);
+        put_violation(t, &message);
     }
     (void)repack_and_detect_change(&packed, &message.base, bytes_str(""));
     Orrery__Incidents *copy = orrery__incidents__unpack(NULL, packed.len, packed.base);

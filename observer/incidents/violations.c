@@ -4,22 +4,38 @@
 #include "base/must.h"
 #include "check/account.h"
 #include "check/report.h"
+#include "check/review.h"
+#include "incidents/checking.h"
 #include "timeline/program_names.h"
 
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-/* Checking of a live run stops at these limits, because checkers need a lot of time and memory. */
-enum { LIVE_EVENTS_MAX = 500000, LIVE_EVENTS_PER_SECOND_MAX = 30000, FINDINGS_MAX = 256 };
-#define CHECK_ADVICE ", but a recording can be checked in full"
+/* Checking of a live run stops at these limits, because the checkers' memory grows with the run and
+ * a user's program is checked from the start every time. */
+#ifdef __wasm__
+enum { LIVE_EVENTS_MAX = 2000000 };
+#else
+enum { LIVE_EVENTS_MAX = 20000000 };
+#endif
+enum { LIVE_PROGRAM_EVENTS_MAX = 500000, FINDINGS_MAX = 256 };
+/* A live run waits for a search, which therefore gets one second, and more in a long run. */
+enum { EVENTS_PER_SEARCH_SECOND = 2000000 };
+enum { BRIEF_LAG_EVENTS = 100000, BRIEF_LAG_MS = 1000 };
 enum { INPUT_SEARCH_MAX = 8 };
 /* A program's sandbox is checked less often as it grows, to bound the share of the time. */
 enum { RECHECK_MS = 10, EVENTS_PER_INTERVAL = 1000, REPORT_DELAY_MS = 100 };
 
 struct violations {
-    struct check *check;
-    bool bounded, ended, has_failed;
+    struct check *check; /* NULL once checking has stopped or finished. */
+    uint64_t next_event; /* The first event that `check` has not seen. */
+    const char *stop_reason;
+    /* What check_review_backlog() said last. The problem is a copy, because it outlives `check`. */
+    uint64_t unreviewed;
+    char review_problem[160];
+    bool live, busy, ended, has_failed;
     uint64_t second, events_in_second;
     /* For each checked invariant, the ID of the incident that reports its violation, or 0. */
     uint32_t incidents[FINDINGS_MAX];
@@ -34,11 +50,13 @@ struct violations {
     struct buf expected; /* The arguments of incidents_expect_violation(), each with its NUL. */
 };
 
-struct violations *violations_new(bool bounded)
+struct violations *violations_new(bool live)
 {
     struct violations *v = must_alloc(1, sizeof *v);
     v->check = check_new();
-    v->bounded = bounded;
+    check_allow_reviews(v->check);
+    v->next_event = 1;
+    v->live = live;
     return v;
 }
 
@@ -64,35 +82,6 @@ static bool is_expected(const struct violations *v, const struct finding *f)
         if (finding_is_about(f, checks + at))
             return true;
     return false;
-}
-
-void violations_stop(struct tracker *t)
-{
-    violations_free(t->violations);
-    t->violations = NULL;
-}
-
-void violations_check(struct tracker *t, const struct entry *e)
-{
-    struct violations *v = t->violations;
-    uint64_t second = e->head.mono_ns / MILLISECONDS(1000);
-    if (second > v->second) {
-        v->second = second;
-        v->events_in_second = 0;
-    }
-    if (v->bounded && e->ordinal > LIVE_EVENTS_MAX)
-        t->unchecked_notice = "live checking stopped after 500,000 events" CHECK_ADVICE;
-    else if (v->bounded && ++v->events_in_second > LIVE_EVENTS_PER_SECOND_MAX)
-        t->unchecked_notice = "live checking stopped at 30,000 events per second" CHECK_ADVICE;
-    if (t->unchecked_notice)
-        violations_stop(t);
-    else
-        check_entry(v->check, e);
-}
-
-const char *incidents_unchecked_notice(const struct tracker *t)
-{
-    return t->unchecked_notice;
 }
 
 /* Adds an arrow for the message that the event sent or received, or for the message that its node
@@ -243,15 +232,10 @@ static void withdraw_tolerance(struct tracker *t)
             t->incidents[i]->saw_harm = t->incidents[i]->changed = true;
 }
 
-void violations_report(struct tracker *t)
+static void report_findings(struct tracker *t)
 {
     struct violations *v = t->violations;
     const struct finding *findings;
-    if (v->bounded && !v->ended && t->now.ns >= v->recheck_ns &&
-        t->now.ordinal == timeline_newest(t->timeline))
-        check_sandbox(t);
-    losses_report(t, v->check);
-    excused_harms_report(t, v->check);
     uint32_t n = check_peek(v->check, &findings), first = 0;
     /* This runs after every event, and usually no check has ever failed. */
     while (!v->has_failed && !t->finished && first < n &&
@@ -282,6 +266,173 @@ void violations_report(struct tracker *t)
     }
 }
 
+static bool is_up_to_date(const struct tracker *t)
+{
+    return t->violations && t->violations->check && t->violations->next_event > t->now.ordinal;
+}
+
+void incidents_check_program(struct tracker *t)
+{
+    if (is_up_to_date(t) && t->violations->live && t->now.ordinal == timeline_newest(t->timeline))
+        check_sandbox(t);
+}
+
+void violations_report(struct tracker *t)
+{
+    if (!is_up_to_date(t))
+        return;
+    if (t->now.ns >= t->violations->recheck_ns && t->violations->live)
+        incidents_check_program(t);
+    losses_report(t, t->violations->check);
+    excused_harms_report(t, t->violations->check);
+    report_findings(t);
+}
+
+static void limit_search(struct violations *v)
+{
+    if (v->live)
+        check_limit_searches(v->check, 1 + (double)v->next_event / EVENTS_PER_SEARCH_SECOND, false);
+}
+
+void incidents_review(struct tracker *t)
+{
+    struct violations *v = t->violations;
+    if (!v || !v->check || !check_review_backlog(v->check).is_due)
+        return;
+    limit_search(v);
+    check_review(v->check);
+    report_findings(t);
+    arena_clear(&t->arena);
+}
+
+static void free_check(struct violations *v)
+{
+    struct review_backlog backlog = check_review_backlog(v->check);
+    v->unreviewed = backlog.from;
+    (void)snprintf(v->review_problem, sizeof v->review_problem, "%s",
+                   backlog.problem ? backlog.problem : "");
+    check_free(v->check);
+    v->check = NULL;
+}
+
+static void stop(struct tracker *t, const char *reason)
+{
+    incidents_review(t);
+    free_check(t->violations);
+    t->violations->stop_reason = reason;
+}
+
+void violations_miss_event(struct tracker *t, uint64_t ordinal)
+{
+    const struct violations *v = t->violations;
+    if (v && v->check && v->next_event == ordinal)
+        stop(t, v->live ? "checking fell behind, and some of them were not recorded"
+                        : "the recording is damaged");
+}
+
+static bool is_at_limit(const struct tracker *t)
+{
+    const struct violations *v = t->violations;
+    return v->live && v->next_event > LIVE_PROGRAM_EVENTS_MAX &&
+           (v->next_event > LIVE_EVENTS_MAX || run_program_nodes(timeline_info(t->timeline)));
+}
+
+void violations_check(struct tracker *t, const struct entry *e)
+{
+    struct violations *v = t->violations;
+    uint64_t second = e->head.mono_ns / MILLISECONDS(1000);
+    if (second > v->second) {
+        v->second = second;
+        v->events_in_second = 0;
+    }
+    bool waits = ++v->events_in_second > BUSY_EVENTS_PER_SECOND && v->busy;
+    if (v->check && v->next_event == e->ordinal && !waits && !is_at_limit(t)) {
+        check_entry(v->check, e);
+        v->next_event++;
+    }
+}
+
+void incidents_set_busy(struct tracker *t, bool busy)
+{
+    if (t->violations)
+        t->violations->busy = busy;
+}
+
+/* An excused harm is not reported late, because its causes are read from the present state. */
+static void check_late(struct tracker *t, const struct entry *e)
+{
+    struct event_ref present = t->now;
+    t->now = (struct event_ref){e->ordinal, e->head.mono_ns, e->node < NODE_SET_SIZE ? e->node : 0};
+    check_entry(t->violations->check, e);
+    t->violations->next_event++;
+    losses_report(t, t->violations->check);
+    t->now = present;
+}
+
+bool incidents_catch_up(struct tracker *t, uint64_t limit)
+{
+    struct violations *v = t->violations;
+    struct entry e;
+    if (!v || !v->check || v->next_event >= t->next_event)
+        return true;
+    for (; v->check && v->next_event < t->next_event && limit > 0; limit--) {
+        if (is_at_limit(t))
+            stop(t,
+                 "the run is too long for live checking, but a recording can be checked in full");
+        else if (timeline_get(t->timeline, v->next_event, &e))
+            check_late(t, &e);
+        else
+            violations_miss_event(t, v->next_event);
+    }
+    if (v->check)
+        report_findings(t);
+    arena_clear(&t->arena);
+    return !v->check || v->next_event >= t->next_event;
+}
+
+static bool is_brief_lag(const struct tracker *t, uint64_t from)
+{
+    struct entry e;
+    return timeline_newest(t->timeline) - from < BRIEF_LAG_EVENTS &&
+           timeline_get(t->timeline, from, &e) &&
+           tracker_since(t, e.head.mono_ns) < MILLISECONDS(BRIEF_LAG_MS);
+}
+
+struct unchecked incidents_unchecked(const struct tracker *t)
+{
+    const struct violations *v = t->violations;
+    struct unchecked u = {0};
+    if (!v)
+        return u;
+    struct review_backlog backlog = {v->unreviewed, false, v->review_problem};
+    if (v->check)
+        backlog = check_review_backlog(v->check);
+    uint64_t newest = timeline_newest(t->timeline);
+    uint64_t unread = v->next_event <= newest ? v->next_event : 0;
+    u.from = backlog.from ? backlog.from : unread;
+    if (v->stop_reason) {
+        (void)snprintf(u.notice, sizeof u.notice,
+                       "%schecking stopped: the events from e%" PRIu64 " to e%" PRIu64
+                       " were not checked, because %s",
+                       v->live ? "live " : "", u.from, newest, v->stop_reason);
+    } else if (backlog.from && backlog.problem) {
+        (void)snprintf(u.notice, sizeof u.notice,
+                       "linearizability is undecided for the events from e%" PRIu64 " to e%" PRIu64
+                       ", because %s",
+                       u.from, unread ? unread - 1 : newest, backlog.problem);
+    }
+    if (u.from && !v->stop_reason && (unread || !*u.notice)) {
+        size_t used = strlen(u.notice);
+        uint64_t from = used ? unread : u.from;
+        (void)snprintf(u.notice + used, sizeof u.notice - used,
+                       "%slive checking is catching up, and has checked %" PRIu64 " of %" PRIu64
+                       " events",
+                       used ? "; " : "", from - 1, newest);
+        u.is_brief = !used && is_brief_lag(t, from);
+    }
+    return u;
+}
+
 /* A search that finds no violation records a harm that the user's settings permit. */
 static void report_permitted_harms(struct tracker *t)
 {
@@ -306,11 +457,25 @@ static void report_permitted_harms(struct tracker *t)
 
 void violations_finish(struct tracker *t)
 {
-    check_end(t->violations->check, 0);
-    check_explain(t->violations->check, t->timeline);
-    t->violations->ended = true;
-    violations_report(t);
-    if (timeline_info(t->timeline)->minimal && !t->violations->has_failed)
+    struct violations *v = t->violations;
+    if (!is_up_to_date(t) || timeline_goes_on(t->timeline) || timeline_ends_early(t->timeline)) {
+        if (!v->live)
+            incidents_review(t);
+        return;
+    }
+    limit_search(v);
+    check_end(v->check, 0);
+    check_explain(v->check, t->timeline);
+    v->ended = true;
+    losses_report(t, v->check);
+    excused_harms_report(t, v->check);
+    report_findings(t);
+    if (timeline_info(t->timeline)->minimal && !v->has_failed)
         report_permitted_harms(t);
-    violations_stop(t);
+    free_check(v);
+}
+
+bool violations_are_ruled_out(const struct tracker *t)
+{
+    return is_up_to_date(t) && !incidents_unchecked(t).from;
 }

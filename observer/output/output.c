@@ -9,6 +9,14 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#ifndef __wasm__
+#include <dirent.h>
+#include <fnmatch.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <sys/xattr.h>
+#endif
 
 enum { LINKS_MAX = 40, MATCHED_MAX = 16 << 20 };
 
@@ -134,34 +142,53 @@ bool output_check(const char *path, const struct file_kind *kind, char *why, siz
 
 /* --- writing --- */
 
-/* The file is in the target's folder, because a rename cannot cross file systems. It is hidden, so
- * that nobody hands in or grades what a killed command has left. */
-static int create_temporary(struct output_file *o, mode_t mode)
+/* The name is in the target's folder, because a rename cannot cross file systems. It is hidden, so
+ * that nobody hands in or grades an incomplete file. */
+static bool name_temporary(struct output_file *o, unsigned number)
 {
-    for (unsigned number = 1;; number++) {
-        int fd = -1;
-        errno = ENAMETOOLONG;
-        if (snprintf(o->temporary, PATH_MAX, "%.*s.orrery-%u.tmp", (int)folder_length(o->target),
-                     o->target, number) < PATH_MAX)
-            fd = open(o->temporary, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-        if (fd >= 0)
-            return fd;
-        *o->temporary = 0;
-        if (errno != EEXIST)
-            return -1;
-    }
+    errno = ENAMETOOLONG;
+    return snprintf(o->temporary, PATH_MAX, "%.*s.orrery-%u.tmp", (int)folder_length(o->target),
+                    o->target, number) < PATH_MAX;
 }
 
-#ifdef __wasm__ /* The browser's files have no owners or modes, and are never named by descriptor. \
-                 */
+static int create_named(struct output_file *o, mode_t mode)
+{
+    int fd = -1;
+    for (unsigned number = 1; name_temporary(o, number); number++)
+        if ((fd = open(o->temporary, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode)) >= 0 ||
+            errno != EEXIST)
+            break;
+    if (fd < 0)
+        *o->temporary = 0;
+    return fd;
+}
+
+#ifdef __wasm__
+/* The browser's files have no owners, modes or mounts, and are never named by descriptor. */
 static int open_directly(const struct output_file *o)
 {
     return open(o->target, O_WRONLY);
 }
 
-static void set_permissions(int fd, const struct stat *old, const struct file_kind *kind)
+static int create_temporary(struct output_file *o, mode_t mode)
 {
-    (void)fd, (void)old, (void)kind;
+    return create_named(o, mode);
+}
+
+static void set_permissions(int fd, const char *path, const struct stat *old,
+                            const struct file_kind *kind)
+{
+    (void)fd, (void)path, (void)old, (void)kind;
+}
+
+static bool replace_target(struct output_file *o)
+{
+    return rename(o->temporary, o->target) == 0;
+}
+
+int output_reopen(const struct output_file *o)
+{
+    return open(o->temporary, O_RDWR);
 }
 #else
 static int open_directly(const struct output_file *o)
@@ -170,12 +197,133 @@ static int open_directly(const struct output_file *o)
     return named >= 0 ? fcntl(named, F_DUPFD_CLOEXEC, 0) : open(o->target, O_WRONLY | O_CLOEXEC);
 }
 
-/* Errors are ignored, because some file systems, such as FAT, have no owners or modes. */
-static void set_permissions(int fd, const struct stat *old, const struct file_kind *kind)
+static bool is_named(int fd, int folder, const char *name)
 {
+    struct stat opened, named;
+    return fstat(fd, &opened) == 0 && fstatat(folder, name, &named, AT_SYMLINK_NOFOLLOW) == 0 &&
+           opened.st_dev == named.st_dev && opened.st_ino == named.st_ino;
+}
+
+/* A command locks its temporary file, so one without a lock is left from a command that was killed.
+ */
+static void remove_abandoned(const char *folder_path)
+{
+    DIR *folder = opendir(folder_path);
+    if (!folder)
+        return;
+    for (const struct dirent *file; (file = readdir(folder));) {
+        if (fnmatch(".orrery-[1-9]*.tmp", file->d_name, 0) != 0)
+            continue;
+        int fd = openat(dirfd(folder), file->d_name, O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+        if (fd < 0)
+            continue;
+        if (flock(fd, LOCK_EX | LOCK_NB) == 0 && is_named(fd, dirfd(folder), file->d_name))
+            (void)unlinkat(dirfd(folder), file->d_name, 0);
+        (void)close(fd);
+    }
+    (void)closedir(folder);
+}
+
+static bool is_mount_point(const char *path)
+{
+    struct statx file;
+    return statx(AT_FDCWD, path, 0, 0, &file) == 0 && (file.stx_attributes & STATX_ATTR_MOUNT_ROOT);
+}
+
+/* A file without a name disappears however the command ends. Only /proc can name it later, and some
+ * file systems have no such files. A mount point is overwritten, so its folder may be read-only. */
+static int create_temporary(struct output_file *o, mode_t mode)
+{
+    char folder[PATH_MAX + 1];
+    (void)snprintf(folder, sizeof folder, "%.*s.", (int)folder_length(o->target), o->target);
+    remove_abandoned(folder);
+    o->overwrites = is_mount_point(o->target);
+    if (o->overwrites)
+        return memfd_create("output", MFD_CLOEXEC);
+    int fd = access("/proc/self/fd", X_OK) == 0 ? open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, mode)
+                                                : -1;
+    if (fd >= 0)
+        (void)flock(fd, LOCK_EX);
+    while (fd < 0 && (fd = create_named(o, mode)) >= 0) {
+        (void)flock(fd, LOCK_EX);
+        if (is_named(fd, AT_FDCWD, o->temporary))
+            break;
+        (void)close(fd); /* Another command has removed the file before it was locked. */
+        fd = -1;
+    }
+    return fd;
+}
+
+/* The group bits of a file with an access control list are that list's mask, so they must not be
+ * copied without it. Returns false in that case. */
+static bool copy_access_list(int fd, const char *path)
+{
+    static const char name[] = "system.posix_acl_access";
+    struct buf list = {0};
+    ssize_t size = getxattr(path, name, buf_extend(&list, XATTR_SIZE_MAX), XATTR_SIZE_MAX);
+    if (size <= 0)
+        (void)fremovexattr(fd, name); /* The new file may have inherited one from its folder. */
+    bool copied = size <= 0 || fsetxattr(fd, name, list.base, (size_t)size, 0) == 0;
+    buf_free(&list);
+    return copied;
+}
+
+/* Errors are ignored, because some file systems, such as FAT, have no owners or modes. */
+static void set_permissions(int fd, const char *path, const struct stat *old,
+                            const struct file_kind *kind)
+{
+    mode_t kept = copy_access_list(fd, path) ? 0777 : 0707;
     (void)!fchown(fd, (uid_t)-1, old->st_gid);
     (void)!fchown(fd, old->st_uid, (gid_t)-1);
-    (void)fchmod(fd, kind->access == OUTPUT_ALWAYS_PRIVATE ? 0600 : old->st_mode & 0777);
+    (void)fchmod(fd, kind->access == OUTPUT_ALWAYS_PRIVATE ? 0600 : old->st_mode & kept);
+}
+
+/* The space is reserved first, so that a full disk leaves the old contents as they were. */
+static bool overwrite_target(struct output_file *o)
+{
+    struct stat contents;
+    int from = fileno(o->stream), to = open(o->target, O_WRONLY | O_CLOEXEC);
+    if (to < 0)
+        return false;
+    bool done =
+        fstat(from, &contents) == 0 &&
+        (contents.st_size == 0 || fallocate(to, FALLOC_FL_KEEP_SIZE, 0, contents.st_size) == 0 ||
+         errno == EOPNOTSUPP);
+    for (off_t at = 0; done && at < contents.st_size;)
+        done = sendfile(to, from, &at, (size_t)(contents.st_size - at)) > 0;
+    done = done && ftruncate(to, contents.st_size) == 0 && fsync(to) == 0;
+    if (done && (contents.st_mode & 0777) == 0600) /* The kind may have made it private. */
+        (void)fchmod(to, 0600);
+    int error = errno;
+    (void)close(to);
+    errno = error;
+    return done;
+}
+
+static bool link_temporary(struct output_file *o)
+{
+    char unnamed[32];
+    (void)snprintf(unnamed, sizeof unnamed, "/proc/self/fd/%d", fileno(o->stream));
+    for (unsigned number = 1; name_temporary(o, number); number++) {
+        if (linkat(AT_FDCWD, unnamed, AT_FDCWD, o->temporary, AT_SYMLINK_FOLLOW) == 0)
+            return true;
+        if (errno != EEXIST)
+            break;
+    }
+    *o->temporary = 0;
+    return false;
+}
+
+static bool replace_target(struct output_file *o)
+{
+    if (o->overwrites)
+        return overwrite_target(o);
+    return (*o->temporary || link_temporary(o)) && rename(o->temporary, o->target) == 0;
+}
+
+int output_reopen(const struct output_file *o)
+{
+    return fcntl(fileno(o->stream), F_DUPFD_CLOEXEC, 0);
 }
 #endif
 
@@ -186,27 +334,25 @@ bool output_open(struct output_file *o, const char *path, const struct file_kind
     *o = (struct output_file){.path = path};
     if (!inspect(o, kind, &old, why, why_size))
         return false;
-    bool is_direct = named_descriptor(o->target) >= 0 || (old.st_mode && !S_ISREG(old.st_mode));
+    o->is_direct = named_descriptor(o->target) >= 0 || (old.st_mode && !S_ISREG(old.st_mode));
     mode_t mode = kind->access == OUTPUT_SHARED && !old.st_mode ? 0666 : 0600;
-    int fd = is_direct ? open_directly(o) : create_temporary(o, mode);
+    int fd = o->is_direct ? open_directly(o) : create_temporary(o, mode);
     if (fd >= 0 && S_ISREG(old.st_mode))
-        set_permissions(fd, &old, kind);
+        set_permissions(fd, o->target, &old, kind);
     o->stream = fd >= 0 ? fdopen(fd, "w") : NULL;
     if (o->stream)
         return true;
     (void)report_errno(path, why, why_size);
+    output_discard(o);
     if (fd >= 0)
         (void)close(fd);
-    output_discard(o);
     return false;
 }
 
 bool output_commit(struct output_file *o, char *why, size_t why_size)
 {
-    bool renames = *o->temporary;
-    bool done =
-        fflush(o->stream) == 0 && !ferror(o->stream) &&
-        (!renames || (fsync(fileno(o->stream)) == 0 && rename(o->temporary, o->target) == 0));
+    bool done = fflush(o->stream) == 0 && !ferror(o->stream) &&
+                (o->is_direct || (fsync(fileno(o->stream)) == 0 && replace_target(o)));
     if (done)
         *o->temporary = 0;
     else
@@ -217,10 +363,10 @@ bool output_commit(struct output_file *o, char *why, size_t why_size)
 
 void output_discard(struct output_file *o)
 {
+    if (*o->temporary) /* Once the lock is gone, the name may belong to another command. */
+        (void)unlink(o->temporary);
     if (o->stream)
         (void)fclose(o->stream);
-    if (*o->temporary)
-        (void)unlink(o->temporary);
     o->stream = NULL;
     *o->temporary = 0;
 }

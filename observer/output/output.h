@@ -1,8 +1,10 @@
 /* Replaces files safely. The new contents go to a temporary file, which is renamed only when it is
- * complete, so a command that fails or is killed leaves the old file as it was.
+ * complete, so a command that fails or is killed leaves the old file as it was. If it leaves a
+ * temporary file too, the next output to that folder removes it.
  *
- * A symbolic link is followed, and the file keeps its mode. Devices, pipes and names such as
- * /dev/stdout cannot be replaced, so they are written directly. Every function that takes `why`
+ * A symbolic link is followed, and the file keeps its mode and its access control list. Devices,
+ * pipes and names such as /dev/stdout cannot be replaced, so they are written directly. A file that
+ * is a mount point is overwritten once the contents are complete. Every function that takes `why`
  * returns false on failure and explains the cause there. */
 #ifndef ORRERY_OUTPUT_OUTPUT_H
 #define ORRERY_OUTPUT_OUTPUT_H
@@ -31,7 +33,9 @@ struct output_file {
     FILE *stream;
     const char *path;
     char target[PATH_MAX];    /* The path after symbolic links were followed. */
-    char temporary[PATH_MAX]; /* Empty if the target is written directly. */
+    char temporary[PATH_MAX]; /* Empty unless the temporary file has a name. */
+    bool is_direct;
+    bool overwrites; /* The commit copies the contents into the target. */
 };
 
 /* Declares a file that this command reads. It will not be replaced under any of its names. */
@@ -46,6 +50,8 @@ bool output_write(const char *path, const struct file_kind *kind, struct bytes c
 /* The following functions write a file piece by piece. `path` must outlive the output. */
 bool output_open(struct output_file *o, const char *path, const struct file_kind *kind, char *why,
                  size_t why_size);
+/* Returns another descriptor of the temporary file, for reading and writing, or -1. */
+int output_reopen(const struct output_file *o);
 /* Syncs the stream, replaces the old file and closes the output, even if it fails. */
 bool output_commit(struct output_file *o, char *why, size_t why_size);
 /* Closes the output and deletes what was written to it. */

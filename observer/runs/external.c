@@ -37,7 +37,8 @@ static void handle_status_reply(void *ctx, struct bytes packed)
     struct external *run = ctx;
     Orrery__Tell *reply = orrery__tell__unpack(NULL, packed.len, packed.base);
     if (!run->status && reply && reply->kind_case == ORRERY__TELL__KIND_STATUS &&
-        reply->status->run && strcmp(reply->status->run->name, run->name) == 0) {
+        !reply->status->recorded && reply->status->run &&
+        strcmp(reply->status->run->name, run->name) == 0) {
         run->status = reply->status;
         reply->status = NULL;
         reply->kind_case = ORRERY__TELL__KIND__NOT_SET;

@@ -116,7 +116,7 @@ static void on_sent(void *ctx, uint32_t from, uint32_t boot, uint64_t event, uin
                     struct bytes bytes)
 {
     struct edited_real *r = ctx;
-    if (r->n_frames == EDITED_MESSAGES_MAX)
+    if (r->run->is_too_long)
         return;
     const struct frame frame = {from, boot, to, event, .bytes = arena_copy(&r->pool, bytes)};
     POOL_APPEND(&r->pool, r, frames, frame);
@@ -326,7 +326,8 @@ static void on_ended(void *ctx)
     timer_end(r->timer, report_last);
 }
 
-/* The simulator finds invalid settings before any process has started. */
+/* The simulator finds invalid settings before any process has started. Real processes have only
+ * the latest edition of the protocols, but they never promise to repeat a plan's run exactly. */
 static const char *prepare(struct edited_real *r, const Edit__Figure *figure,
                            const Edit__Plan *plan)
 {
@@ -334,8 +335,6 @@ static const char *prepare(struct edited_real *r, const Edit__Figure *figure,
     why = why ? why : plan_validate(figure, plan, &r->pool);
     if (why || !simulate_plan(figure, plan, &r->pool, &why))
         return why;
-    if (plan->edition && plan->edition != EDITION)
-        return "real processes run only the latest edition of the protocols";
     r->run = edited_run_new(figure, plan, script_write(figure, plan, &r->pool, &why), &r->pool);
     r->relay = (struct cluster_relay){r->run->script->seed, world_life_seed, on_protocols_start,
                                       on_sent, r};

@@ -1,10 +1,10 @@
 #include "session/limits.h"
 
 #include "base/now.h"
-#include "incidents/incidents.h"
 #include "io/shutdown.h"
 #include "session/session_internal.h"
 #include "sim/world/usage.h"
+#include "viewers/narration.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -74,10 +74,11 @@ const char *limits_notice(struct session *s)
                    "the run was paused because its simulated disks hold %" PRIu64
                    " MiB, which are kept in memory ('pace 1' resumes it)",
                    s->limits.paused_at_mib);
+    struct unchecked unchecked = narration_unchecked(&s->viewers);
     const char *parts[] = {
         s->limits.paused ? paused : NULL,
         timeline_trouble(s->timeline),
-        s->viewers.incidents ? incidents_unchecked_notice(s->viewers.incidents) : NULL,
+        unchecked.from && !unchecked.is_brief ? unchecked.notice : NULL,
     };
     notice[0] = 0;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {

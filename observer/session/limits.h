@@ -6,8 +6,7 @@
 
 /* Pauses a simulation whose disks, which are in memory, have reached their limit. */
 void limits_tick(struct session *s);
-/* Returns what has stopped because of a limit or an error, or NULL. The text is valid until the
- * next call. */
+/* Returns what has stopped or fallen behind, or NULL. The text is valid until the next call. */
 const char *limits_notice(struct session *s);
 
 #endif

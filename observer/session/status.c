@@ -6,6 +6,7 @@
 #include "base/must.h"
 #include "cluster/cluster.h"
 #include "cluster/lab_roles.h"
+#include "storage/files.h"
 #include "timeline/program_names.h"
 #include "timeline/sentence.h"
 
@@ -152,6 +153,15 @@ static void rename_nodes(const struct session *s, char **texts, size_t n)
     }
 }
 
+/* The process that asks may have another working directory. */
+static char *copy_recording_path(const struct session *s)
+{
+    char resolved[PATH_ROOM];
+    const char *path = s->files.recording;
+    return must_copy(
+        *path && *path != '/' && file_resolve(path, resolved, sizeof resolved) ? resolved : path);
+}
+
 Orrery__Status *session_status(struct session *s)
 {
     Orrery__Status *status = must_alloc(1, sizeof *status);
@@ -165,7 +175,8 @@ Orrery__Status *session_status(struct session *s)
     status->now_ns = cluster_now(s->cluster);
     status->newest = timeline_newest(s->timeline);
     status->recorded_bytes = timeline_recorded(s->timeline);
-    status->recording = must_copy(s->files.recording);
+    status->recording = copy_recording_path(s);
+    status->recorded = s->options.replay != NULL;
     const char *trouble = limits_notice(s);
     status->trouble = must_copy(trouble ? trouble : "");
     status->cut_short_at = timeline_cut_short_at(s->timeline);

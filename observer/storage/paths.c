@@ -1,6 +1,7 @@
 #include "storage/paths.h"
 
 #include "cluster/folder.h"
+#include "storage/run_files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -173,6 +174,7 @@ size_t runs_list(const struct paths *p, char names[RUNS_LISTED_MAX][RUN_NAME_MAX
             clear_away(p, names[i]);
         }
     }
+    run_files_remove_abandoned_disks(p);
     qsort(names, n, RUN_NAME_MAX, by_name);
     return n;
 }

@@ -2,10 +2,13 @@
 
 #include "base/now.h"
 #include "cluster/folder.h"
+#include "storage/files.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -51,6 +54,68 @@ static bool choose_recording_path(struct run_files *f, const struct paths *paths
     return false;
 }
 
+/* Returns the descriptor that holds the lock, or -1. A browser tab has no other process. */
+static int lock_folder(const char *path, int how)
+{
+#ifdef __wasm__
+    (void)path, (void)how;
+    return -1;
+#else
+    int fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    if (fd < 0 || flock(fd, how) == 0)
+        return fd;
+    (void)close(fd);
+    return -1;
+#endif
+}
+
+static void remove_if_abandoned(void *folder, const char *name)
+{
+    char path[PATH_ROOM];
+    if (strncmp(name, UNLISTED_PREFIX, strlen(UNLISTED_PREFIX)) != 0 ||
+        snprintf(path, sizeof path, "%s/%s", (const char *)folder, name) >= (int)sizeof path)
+        return;
+    int lock = lock_folder(path, LOCK_EX | LOCK_NB);
+    if (lock < 0)
+        return;
+    folder_remove(path);
+    (void)close(lock);
+}
+
+void run_files_remove_abandoned_disks(const struct paths *paths)
+{
+    /* A run holds a shared lock here from before it creates its folder until it has locked that. */
+    int lock = lock_folder(paths->runs, LOCK_EX | LOCK_NB);
+    if (lock < 0)
+        return;
+    (void)folder_each(paths->runs, remove_if_abandoned, (void *)(uintptr_t)paths->runs);
+    (void)close(lock);
+}
+
+/* A temporary folder must not exist yet, or the nodes would recover another run's data. */
+static bool create_disks(struct run_files *f, char *why, size_t why_size)
+{
+    /* Remove any disks that a killed run with this name left behind. */
+    run_files_remove_temporary_disks(f);
+    if (mkdir(f->disks, 0700) == 0 || (errno == EEXIST && f->kept))
+        return true;
+    snprintf(why, why_size, "cannot create the folder %s: %s", f->disks, strerror(errno));
+    return false;
+}
+
+static bool create_locked_disks(struct run_files *f, const struct paths *paths, char *why,
+                                size_t why_size)
+{
+    run_files_remove_abandoned_disks(paths);
+    int parent = lock_folder(paths->runs, LOCK_SH);
+    bool created = create_disks(f, why, why_size);
+    f->lock = created ? lock_folder(f->disks, LOCK_EX | LOCK_NB) : -1;
+    f->locked = f->lock >= 0;
+    if (parent >= 0)
+        (void)close(parent);
+    return created;
+}
+
 bool run_files_make(struct run_files *f, const struct paths *paths, const char *name,
                     const struct run_files_options *o, char *why, size_t why_size)
 {
@@ -66,19 +131,15 @@ bool run_files_make(struct run_files *f, const struct paths *paths, const char *
         f->disks[0] = 0;
         return false;
     }
-    /* Remove any disks that a killed run with this name left behind. */
-    run_files_remove_temporary_disks(f);
-    /* Create the folder for the nodes' disks. A temporary folder must not exist yet, or the nodes
-     * would recover another run's data. */
-    if (mkdir(f->disks, 0700) < 0 && (errno != EEXIST || !f->kept)) {
-        snprintf(why, why_size, "cannot create the folder %s: %s", f->disks, strerror(errno));
-        return false;
-    }
-    return true;
+    return o->unlisted ? create_locked_disks(f, paths, why, why_size)
+                       : create_disks(f, why, why_size);
 }
 
-void run_files_remove_temporary_disks(const struct run_files *f)
+void run_files_remove_temporary_disks(struct run_files *f)
 {
     if (f->disks[0] && !f->kept)
         folder_remove(f->disks);
+    if (f->locked)
+        (void)close(f->lock);
+    f->locked = false;
 }

@@ -51,9 +51,7 @@ const char *student_of(const Orrery__Notebook *notebook)
     return latest;
 }
 
-/* Returns the student who made the entry. An entry without an owner counts for the current
- * student. */
-static const char *entry_owner(const Orrery__NotebookEntry *entry)
+const char *entry_owner(const Orrery__NotebookEntry *entry)
 {
     if (entry->attempt && (!*entry->exercise || is_rename(entry)) && *entry->attempt->student)
         return entry->attempt->student;
@@ -87,6 +85,13 @@ bool student_is_known_as(const Orrery__Notebook *notebook, const char *name)
         latest = entry->owner;
     }
     return false;
+}
+
+bool student_has_done(const Orrery__Notebook *notebook, const char *student,
+                      const Orrery__NotebookEntry *entry)
+{
+    return student_owns(student, entry) || (student_same(student, student_of(notebook)) &&
+                                            student_is_known_as(notebook, entry_owner(entry)));
 }
 
 const char *student_course(const Orrery__Notebook *notebook)
@@ -233,14 +238,17 @@ bool student_import(const char *path, const Orrery__Notebook *file, size_t *adde
                     size_t why_size)
 {
     Orrery__Notebook *before = notebook_read(path);
-    bool renames = *student_of(file) && !student_same(student_of(file), student_of(before));
-    bool done = (!renames || claim_write(path, before, why, why_size)) &&
+    const char *own = student_of(before), *theirs = student_of(file);
+    const bool is_other_student = *theirs && !student_same(theirs, own);
+    bool done = (!is_other_student || claim_write(path, before, why, why_size)) &&
                 notebook_join(path, file, added, why, why_size);
     Orrery__Notebook *after = notebook_read(path);
     /* The merge skips known entries, so the last name that it added may be an outdated one. */
-    if (done && strcmp(student_of(before), student_of(after)) != 0)
-        done =
-            write_name(path, student_of(*student_of(file) ? file : before), false, why, why_size);
+    if (done && strcmp(own, student_of(after)) != 0)
+        done = write_name(path, *theirs ? theirs : own, false, why, why_size);
+    /* Changing the name back also leaves the file's unnamed work with the file's student. */
+    if (done && is_other_student && *own)
+        done = student_rename(path, own, why, why_size);
     orrery__notebook__free_unpacked(before, NULL);
     orrery__notebook__free_unpacked(after, NULL);
     return done;

@@ -20,10 +20,15 @@ const char *student_of(const Orrery__Notebook *notebook);
 bool student_is_known_as(const Orrery__Notebook *notebook, const char *name);
 /* Returns the course that the current student follows, or "". */
 const char *student_course(const Orrery__Notebook *notebook);
-/* Returns whether the entry belongs to `student` or has no known owner. For a solved task, the name
- * stored in the attempt must match too, because that name determined which variant of the task was
- * solved. */
+/* Returns the name of the student who made the entry, or "" if it counts for the current student.
+ */
+const char *entry_owner(const Orrery__NotebookEntry *entry);
+/* Returns whether the entry belongs to `student` or has no known owner. */
 bool student_owns(const char *student, const Orrery__NotebookEntry *entry);
+/* Also accepts the current student's former names. Tasks, designs and programs need this, because
+ * they are not copied to a new name. */
+bool student_has_done(const Orrery__Notebook *notebook, const char *student,
+                      const Orrery__NotebookEntry *entry);
 bool student_is_unnamed_work(const Orrery__NotebookEntry *entry);
 /* Lists everyone in the notebook except the current student in `into->other_students`. */
 void student_list_others(const Orrery__Notebook *notebook, Orrery__Labs *into);
@@ -44,7 +49,7 @@ bool student_keep_typing(const char *path, const char *student, char *why, size_
 /* Records that `former` was the current student's own name. They get its claim on unnamed work, and
  * copies of its predictions and completions. */
 bool student_add_former_name(const char *path, const char *former, char *why, size_t why_size);
-/* Like notebook_join(). Afterward, the current student is the same as before, or the file's. */
+/* Like notebook_join(). The current student stays, but a notebook without one gets the file's. */
 bool student_import(const char *path, const Orrery__Notebook *file, size_t *added, char *why,
                     size_t why_size);
 bool student_follow(const char *path, const char *course, char *why, size_t why_size);

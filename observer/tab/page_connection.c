@@ -1,12 +1,14 @@
 /* Connects pages to the observer through function calls instead of a WebSocket. Incoming buffers
  * come from tab_alloc() and are freed here. */
 #include "base/must.h"
+#include "cluster/units.h"
 #include "lab/serve.h"
 #include "storage/student.h"
 #include "tab/calls.h"
 #include "tab/loop.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 enum { PAGES_MAX = 8 };
 
@@ -89,17 +91,19 @@ void tab_acknowledge_bytes(uint32_t page, size_t n)
         connection_pump(p->connection);
 }
 
-const size_t *tab_merge_notebook(char *path)
+const struct merged_notebook *tab_merge_notebook(char *path)
 {
-    static size_t counts[3];
+    static struct merged_notebook merged;
     char why[200]; /* The error is ignored, because the files are in memory. */
     Orrery__Notebook *other = notebook_read(path);
-    counts[0] = other->n_entries + other->n_attempts;
-    counts[2] = other->damaged;
-    (void)student_import(runs_notebook(runs), other, &counts[1], why, sizeof why);
+    merged.offered = other->n_entries + other->n_attempts;
+    merged.damaged = other->damaged;
+    text_clean(merged.student, sizeof merged.student, bytes_str(student_of(other)));
+    merged.student_length = strlen(merged.student);
+    (void)student_import(runs_notebook(runs), other, &merged.added, why, sizeof why);
     orrery__notebook__free_unpacked(other, NULL);
     free(path);
-    return counts;
+    return &merged;
 }
 
 double tab_run_timers(void)

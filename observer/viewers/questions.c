@@ -455,6 +455,8 @@ void viewer_asks(struct viewer *v, const Orrery__Ask *ask)
         break;
     case ORRERY__ASK__KIND_END:
         viewer_send_done(v, ask->id, "the run is ending", 0);
+        if (!v->opens) /* A page follows the incidents anyway. */
+            narration_request_report(v, ask->id);
         v->of->ops->end(v->of->run);
         break;
     default:

@@ -1,9 +1,11 @@
 #include "viewers/reasons.h"
 
 #include "base/must.h"
+#include "incidents/answer.h"
 #include "incidents/explanations.h"
 #include "viewers/narration.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,7 +20,7 @@ Orrery__Why *reasons_explain_event(struct timeline *t, const Orrery__Lab *lab, u
 
 Orrery__Why *reasons_explain_latest(struct timeline *t, const Orrery__Lab *lab, uint32_t node)
 {
-    struct tracker *tracker = narration_new_checked_tracker(t, lab, false);
+    struct tracker *tracker = narration_new_checked_tracker(t, lab);
     (void)incidents_read(tracker, UINT64_MAX);
     incidents_finish(tracker); /* Some checks fail only at the end. */
     Orrery__Why *why = explanation_of_present(tracker, node);
@@ -26,28 +28,25 @@ Orrery__Why *reasons_explain_latest(struct timeline *t, const Orrery__Lab *lab, 
     return why;
 }
 
-/* Unless a viewer follows the incidents, nothing has been checking the run. */
-static Orrery__Why *explain_unwatched_run(struct viewers *all, const Orrery__WhyAsk *question)
+static Orrery__Why *explain_present(struct viewers *all, const Orrery__WhyAsk *question)
 {
-    struct tracker *tracker = narration_new_checked_tracker(all->timeline, all->lab.lab, true);
-    (void)incidents_read(tracker, EVENTS_PER_QUESTION);
-    Orrery__Why *why = explanation_of_role(tracker, question->node, question->role);
-    incidents_free(tracker);
+    Orrery__Why *why =
+        explanation_of_role(narration_read_present(all), question->node, question->role);
+    struct unchecked unchecked = narration_unchecked(all);
+    if (why && unchecked.from) {
+        struct buf note = {0};
+        buf_printf(&note, "%c%s.%c", toupper(*unchecked.notice), unchecked.notice + 1, 0);
+        answer_add_note(why, (char *)note.base);
+    }
     return why;
 }
 
 Orrery__Why *reasons_answer(struct viewers *all, const Orrery__WhyAsk *question)
 {
-    enum { RECHECKED_EVENTS_MAX = 500000 };
-    if (!question->event && !all->incidents && timeline_oldest(all->timeline) <= 1 &&
-        timeline_newest(all->timeline) < RECHECKED_EVENTS_MAX)
-        return explain_unwatched_run(all, question);
-    struct tracker *tracker = narration_tracker(all);
     uint64_t event = question->event;
-    if (!event) {
-        (void)incidents_read(tracker, EVENTS_PER_QUESTION);
-        return explanation_of_role(tracker, question->node, question->role);
-    }
+    if (!event)
+        return explain_present(all, question);
+    struct tracker *tracker = narration_tracker(all);
     if (!explanation_prepare(tracker, event, EVENTS_PER_QUESTION) && event <= EVENTS_PER_QUESTION)
         return reasons_explain_event(all->timeline, all->lab.lab, event);
     return explanation_of_event(tracker, event);

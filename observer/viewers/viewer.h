@@ -36,6 +36,7 @@ struct log_watch {
 
 struct incident_watch {
     bool on, follows;
+    bool is_report; /* The answer is sent when the run ends. */
     uint64_t ask;
     uint64_t revision; /* Of the last update that was sent. */
 };

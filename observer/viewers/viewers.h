@@ -51,6 +51,13 @@ struct act_waiting {
     char line[256];
 };
 
+/* Decides when live checking catches up. The times are from now_awake(). */
+struct check_schedule {
+    uint64_t window_ns, window_newest; /* The start of the current measurement of the load. */
+    bool busy;
+    uint64_t busy_until_ns, next_catch_up_ns, reviewed_ns, review_took_ns;
+};
+
 struct viewers { /* The session sets the following fields. */
     struct uv_loop_s *loop;
     const struct run_ops *ops;
@@ -69,11 +76,12 @@ struct viewers { /* The session sets the following fields. */
     /* This module maintains the remaining fields. */
     struct viewer *first;
     struct server *server;
-    /* The run's incident tracker. narration.c manages this field and the next three. */
+    /* The run's incident tracker. narration.c manages this field and the next six. */
     struct tracker *incidents;
     bool narrates;
     uint64_t narrated_newest, narrated_steps, next_narration_ns;
-    struct tracker *on_demand; /* Answers `why` and `status` while no viewer follows incidents. */
+    struct check_schedule checks;
+    struct tracker *on_demand; /* Explains single events until `incidents` exists. */
     struct act_waiting waiting[ACTS_WAITING_MAX];
     size_t n_waiting;
     uint64_t operated_seq;     /* The sequence number of the latest command on the timeline. */

@@ -52,7 +52,8 @@ override() { # FILE FUNCTION STATEMENT [DECLARATIONS]
 # seed, because programs put it into identifiers. The other values are the same for all nodes, as on one real machine.
 print_machine_overlay() {
     local draw='if pid[3] == 0 { RandomGet(pid[:3]); pid[3] = 1 }; return 1<<23 | int(pid[0])<<16 | int(pid[1])<<8 | int(pid[2])'
-    printf '%s,' "$(override syscall/syscall_wasip1.go Getpid "$draw" 'var pid [4]byte')" \
+    local fixed='for _, variable := range envs { if variable == "FRESH_BOOT=1" { return 1<<23 } }'
+    printf '%s,' "$(override syscall/syscall_wasip1.go Getpid "$fixed; $draw" 'var pid [4]byte')" \
         "$(override os/executable.go Executable 'return "/node", nil')" \
         "$(override os/user/lookup.go Current 'return &User{Uid: "1", Gid: "1", Username: "node", HomeDir: "/"}, nil')" \
         "$(override net/interface_stub.go interfaceTable 'return []Interface{{1, 1500, "eth0", HardwareAddr{2, 0, 0, 0, 0, 1}, FlagUp}}, nil')" \

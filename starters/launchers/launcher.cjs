@@ -13,7 +13,7 @@ const timers = require('node:timers');
 const timerPromises = require('node:timers/promises');
 const util = require('node:util');
 const vm = require('node:vm');
-const { world, block, endStep, exit, flush, greet, random32, refuse, writeAll, writeOut } = require('./world.cjs');
+const { world, block, endStep, exit, flush, greet, isFreshBoot, random32, refuse, writeAll, writeOut } = require('./world.cjs');
 
 const STDIN_PATHS = ['/dev/stdin', '/dev/fd/0'];
 const SPINS_MAX = 2000;
@@ -397,7 +397,8 @@ function beginRun() {
     stdin = Object.assign(new Readable({ read() {} }), { fd: 0, ref() {}, unref() {} });
     greet();
     // Programs put the process ID into identifiers. This one is above Linux's limit, so it names no real process.
-    Object.defineProperty(process, 'pid', { value: 2 ** 23 + (random32() >>> 9), configurable: true });
+    const pid = 2 ** 23 + (isFreshBoot() ? 0 : random32() >>> 9);
+    Object.defineProperty(process, 'pid', { value: pid, configurable: true });
 }
 
 const compiled = new Map(); // The CommonJS files that Node has loaded before.

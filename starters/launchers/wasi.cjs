@@ -6,7 +6,7 @@
 const { readFileSync } = require('node:fs');
 const { setFlagsFromString } = require('node:v8');
 const { ERRNO, FileTable, NONBLOCK } = require('./wasi_files.cjs');
-const { world, block, endStep, exit, flush, greet, random32, refuse, writeAll, writeOut } = require('./world.cjs');
+const { world, block, endStep, exit, flush, greet, isFreshBoot, random32, refuse, writeAll, writeOut } = require('./world.cjs');
 
 const RESET = Symbol('reset'); // Thrown to unwind the program's stack.
 const [EVENT_CLOCK, EVENT_READ] = [0, 1];
@@ -173,11 +173,13 @@ function stringListCalls(prefix, strings) {
     };
 }
 
+const environment = [];
+
 // A call returns an error number. WebAssembly converts undefined to 0, which means success.
 const processCalls = {
     // The file's path and the user's environment would shift the program's memory, and with it the whole run.
     ...stringListCalls('args', ['node', ...process.argv.slice(3)]),
-    ...stringListCalls('environ', ['HOME=/']),
+    ...stringListCalls('environ', environment),
     clock_res_get: (_, at) => set64(at, 1000),
     clock_time_get(id, _, at) {
         spin('clock_time_get', 1);
@@ -283,6 +285,8 @@ function compile(file) {
 
 function run(compiled, imports, isGo) {
     greet();
+    // WASI has no process ID, so build_go.sh makes Go look for the second variable.
+    environment.splice(0, Infinity, 'HOME=/', ...(isFreshBoot() ? ['FRESH_BOOT=1'] : []));
     files = new FileTable(devices, heap);
     // Go runs its other goroutines during a read only if stdin is non-blocking from the start.
     if (isGo) files.get(0).flags = NONBLOCK;

@@ -98,6 +98,9 @@ function greet() {
     while (!receive());
 }
 
+// After greet(), returns whether the program must get the same process ID as after every other boot.
+const isFreshBoot = () => world.nowUs === 1;
+
 // Ends this step and waits for the next one. Returns false for a reset.
 function endStep(wakeUs = Infinity) {
     flush(wakeUs > Number.MAX_SAFE_INTEGER ? '{"done":true}\n' : `{"done":true,"wake":${wakeUs}}\n`);
@@ -111,4 +114,4 @@ function block(ms) {
     return true;
 }
 
-module.exports = { world, block, endStep, exit, flush, greet, link, random32, refuse, writeAll, writeOut };
+module.exports = { world, block, endStep, exit, flush, greet, isFreshBoot, link, random32, refuse, writeAll, writeOut };

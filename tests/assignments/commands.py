@@ -17,6 +17,22 @@ ROOT = Path(__file__).resolve().parents[2]
 ORRERY = Path(os.environ["ORRERY_BIN"]) / "orrery"
 STARTERS = {"python": "node.py", "javascript": "node.js", "c": "node.c", "go": "node.go", "rust": "src/main.rs"}
 # The reference solution passes this. Its mistake "name-and-counter" passes only the first scenario.
+VOLATILE_STORE = """from orrery import Node, RPCError
+node, store = Node(), {}
+@node.on("write")
+def write(request):
+    store[request.body["key"]] = request.body["value"]
+    node.reply(request)
+@node.on("read")
+def read(request):
+    if request.body["key"] not in store:
+        raise RPCError(20, "no such key")
+    node.reply(request, {"value": store[request.body["key"]]})
+@node.on("cas")
+def cas(request):
+    raise RPCError(11, "not now")
+node.run()
+"""
 IDS = """title: Tiny IDs
 workload: unique-ids
 seeds: 2
@@ -161,6 +177,16 @@ class Commands(WithSolution):
         self.assertIn("Your program passes ids.", self.attempt(0, "./ids --seeds 3"))
         self.assertRegex(self.orrery(0, "notebook"), r"\Aids@\w{8} \(Tiny IDs\): passed 4 seeds\n\Z")
 
+    def test_a_pass_names_the_student_who_gets_it(self):
+        for words in ("./ids --student Anna", "./ids"):
+            self.assertIn("It counts for the student Anna.", " ".join(self.attempt(0, words).split()))
+
+    def test_real_processes_skip_a_scenario_of_minutes(self):
+        self.write("waits/assignment.yaml", "title: Waits\nworkload: unique-ids\nscenarios:\n"
+                   "  - {name: short, nodes: 1, duration: 300ms, rate: 100}\n  - {name: long, duration: 3000s}\n")
+        result = json.loads(self.attempt(0, "./waits --real --json"))
+        self.assertEqual([scenario["scenario"] for scenario in result["scenarios"]], ["short"])
+
     def test_thorough_runs_more_seeds_and_counts(self):
         result = json.loads(self.attempt(0, "./ids --json --thorough"))
         self.assertEqual([scenario["passed"] for scenario in result["scenarios"]], [20, 20])
@@ -257,6 +283,9 @@ class Commands(WithSolution):
         self.write("deep.py", f"from orrery import Node\nnode = Node()\n{calls}node.on('echo')(lambda request: f0())\nnode.run()\n")
         self.assert_fits_one_screen(f"echo --seeds 1 -- {sys.executable} deep.py", r"NameError: name 'f30'.*deep.py:62 in f29")
         self.assert_fits_one_screen(f"./ids --scenario crashes -- {self.solution} name-and-counter", "A counter in memory starts over")
+        self.write("volatile.py", VOLATILE_STORE)
+        self.assert_fits_one_screen(f"lin-kv --nodes 1 --faults kill --fault-interval 500ms --rate 40 --for 2s --seed 3 --seeds 1 -- {sys.executable} volatile.py",
+                                    "error 20.*the test killed n1.*volatile.py:")
         subprocess.run(["cc", "-o", self.folder / "paxos", ROOT / "tests/assignments/paxos/solution.c"], check=True)
         self.assert_fits_one_screen("paxos --scenario duels -- ./paxos shared-ballots",
                                     r'accept \{"ballot":(\d+),"value":(\d+)\}.*accept \{"ballot":\1,"value":(?!\2).*must be unique')

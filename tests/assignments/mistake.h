@@ -21,4 +21,14 @@ static inline bool mistake(const char *name)
     return false;
 }
 
+/* With this mistake, a solution takes a minute of silence from its disk for success. */
+static inline void append_to_disk(const char *value, reply_fn *callback, void *context)
+{
+    if (mistake("disk-timeout"))
+        node_rpc("disk", "append", 60000, callback, context, "{\"value\":%s}", value);
+    else
+        disk_append(value, callback, context);
+}
+#define disk_append append_to_disk
+
 #endif

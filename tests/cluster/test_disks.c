@@ -65,7 +65,7 @@ static int tear_down(void **state)
 }
 
 /* The nodes hold locks on their folders until they are gone. */
-static void stop(struct lab *l)
+static void end_run(struct lab *l)
 {
     assert_int_equal(LAB_RUN(l, text, "end"), 0);
     assert_true(gone_in_time(l->pid));
@@ -97,7 +97,7 @@ static void a_folder_keeps_its_founders_apart_from_added_nodes(void **state)
     BEGIN(l, "raft", "--nodes", "2");
     LAB_DO(l, "ask", "n1", "SET", "x", "kept");
     lab_wait(l, LAB_DO(l, "add", "3"), "start node=n5", NULL, 0);
-    stop(l);
+    end_run(l);
     for (int older = 0; older < 2; older++) {
         if (older)
             assert_int_equal(unlink(in_folder("cluster.txt")), 0);
@@ -107,7 +107,7 @@ static void a_folder_keeps_its_founders_apart_from_added_nodes(void **state)
         assert_int_equal(l->nodes, 5);
         lab_wait(l, 1, "start node=n5 last_founder=2", NULL, 0);
         expect_kept(l, "n2");
-        stop(l);
+        end_run(l);
     }
 }
 
@@ -117,12 +117,12 @@ static void a_ring_grows_and_a_removed_node_stays_away(void **state)
     BEGIN(l, "hashing", "--nodes", "3", "--set", "copies=3");
     LAB_DO(l, "ask", "n1", "SET", "x", "kept");
     LAB_DO(l, "remove", "n3");
-    stop(l);
+    end_run(l);
     EXPECT_REFUSAL(l, "cluster of 3 nodes, not 2", "hashing", "--nodes", "2");
     BEGIN(l, "hashing", "--nodes", "4", "--set", "copies=3");
     assert_int_equal(l->pids[2], 0);
     expect_kept(l, "n1");
-    stop(l);
+    end_run(l);
     BEGIN(l, "hashing", "--set", "copies=3");
     assert_int_equal(l->nodes, 4);
 }
@@ -134,10 +134,39 @@ static void a_folder_keeps_the_settings_that_place_data(void **state)
     LAB_DO(l, "set", "all", "replicas=n4");
     lab_wait(l, 1, "setting node=n1", NULL, 0);
     LAB_DO(l, "ask", "n1", "SET", "x", "kept");
-    stop(l);
+    end_run(l);
     EXPECT_REFUSAL(l, "stored with n=1", "quorum", "--set", "n=3");
     BEGIN(l, "quorum", "--set", "r=1", "--set", "w=1");
     expect_kept(l, "n1");
+}
+
+static void an_older_folder_asks_for_the_settings_that_it_cannot_infer(void **state)
+{
+    struct lab *l = *state;
+    BEGIN(l, "quorum", "--nodes", "5", "--set", "n=2", "--set", "replicas=n4,n5");
+    LAB_DO(l, "ask", "n1", "SET", "x", "kept");
+    end_run(l);
+    assert_int_equal(unlink(in_folder("cluster.txt")), 0);
+    EXPECT_REFUSAL(l, "--set n=2 --set replicas=n4,n5", "quorum");
+    EXPECT_REFUSAL(l, "--set n=2 --set replicas=n4,n5", "quorum", "--set", "n=2");
+    EXPECT_REFUSAL(l, "would hide", "quorum", "--set", "n=2", "--set", "replicas=n1,n2");
+    BEGIN(l, "quorum", "--set", "n=2", "--set", "replicas=n4,n5");
+    expect_kept(l, "n1");
+    end_run(l);
+    BEGIN(l, "quorum");
+    expect_kept(l, "n1");
+}
+
+static void an_older_folder_shows_whether_its_banks_had_a_coordinator(void **state)
+{
+    struct lab *l = *state;
+    BEGIN(l, "twopc", "--nodes", "3", "--set", "standalone=true");
+    LAB_DO(l, "ask", "n1", "SET", "a", "kept");
+    end_run(l);
+    assert_int_equal(unlink(in_folder("cluster.txt")), 0);
+    BEGIN(l, "twopc");
+    assert_int_equal(LAB_RUN(l, text, "ask", "n1", "GET", "a"), 0);
+    assert_non_null(strstr(text, "kept"));
 }
 
 static void the_listed_defaults_are_the_real_ones(void **state)
@@ -172,7 +201,7 @@ static void only_its_own_protocol_opens_a_folder(void **state)
         if (stores[i].command[0])
             lab_do(l, stores[i].command);
         lab_wait(l, 1, strcmp(protocol, "kafka") == 0 ? "kafka.Topic" : "durable", NULL, 0);
-        stop(l);
+        end_run(l);
         EXPECT_REFUSAL(l, owner, stores[(i + 1) % STORES].protocol);
         assert_int_equal(unlink(in_folder("cluster.txt")), 0);
         EXPECT_REFUSAL(l, owner, "heartbeat");
@@ -182,7 +211,7 @@ static void only_its_own_protocol_opens_a_folder(void **state)
         assert_int_equal(access(in_folder("cluster.txt"), F_OK), -1);
         BEGIN(l, protocol);
         assert_int_equal(l->nodes, nodes);
-        stop(l);
+        end_run(l);
     }
 }
 
@@ -227,6 +256,8 @@ int main(void)
         AT_HOME(a_folder_keeps_its_founders_apart_from_added_nodes),
         AT_HOME(a_ring_grows_and_a_removed_node_stays_away),
         AT_HOME(a_folder_keeps_the_settings_that_place_data),
+        AT_HOME(an_older_folder_asks_for_the_settings_that_it_cannot_infer),
+        AT_HOME(an_older_folder_shows_whether_its_banks_had_a_coordinator),
         AT_HOME(the_listed_defaults_are_the_real_ones),
         AT_HOME(only_its_own_protocol_opens_a_folder),
         AT_HOME(a_record_that_cannot_be_decoded_is_an_error),

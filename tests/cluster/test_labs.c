@@ -1,4 +1,5 @@
-/* The commands that list, check and run labs. tests/labs/play.py plays each lab. */
+/* The commands that list, check and run labs. In tests/labs, play.py plays each lab, and guides.py
+ * checks its files. */
 #include "unit/support/unit.h"
 
 #include "lab.h"
@@ -168,21 +169,6 @@ static void faults_of_a_lab_are_told(void **state)
     lab_leave(&l);
 }
 
-static void every_lab_is_short_and_has_no_warnings(void **state)
-{
-    (void)state;
-    struct lab l;
-    static char text[65536];
-    char path[600];
-    begin(&l);
-    for (int i = 0; i < n_labs; i++) {
-        snprintf(path, sizeof path, "%s/labs/%.63s", ORRERY_SOURCE, all_labs[i]);
-        if (LAB_RUN(&l, text, "labs", "check", path) != 0 || strstr(text, "warning"))
-            fail_msg("%s", text);
-    }
-    lab_leave(&l);
-}
-
 static void usage(void **state)
 {
     (void)state;
@@ -209,7 +195,6 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(usage),
         cmocka_unit_test(faults_of_a_lab_are_told),
-        cmocka_unit_test(every_lab_is_short_and_has_no_warnings),
         cmocka_unit_test(modules),
         cmocka_unit_test(the_same_seed_is_the_same_run),
         cmocka_unit_test(the_environment_can_fix_the_default_seed),

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from notebooks import field, line, name_line
+from notebooks import challenge_line, name_line, released_plans
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 HERE = Path(__file__).resolve().parent
@@ -22,8 +22,7 @@ def orrery(*words):
 
 
 def claim(name, plan, passed=1, student="Ada"):
-    attempt = field(1, student) + (field(3, field(2, plan)) if plan else b"") + field(6, passed)
-    return line(field(1, f"challenge:{name}") + field(2, f"challenge:{name}") + field(12, attempt) + field(13, student))
+    return challenge_line(student, name, plan, passed)
 
 
 class Challenges(unittest.TestCase):
@@ -51,7 +50,7 @@ class Challenges(unittest.TestCase):
         self.assertIn("crash n1 at 555", Path("grades.html").read_text())
 
     def test_the_plans_that_were_handed_in_earlier_keep_their_points(self):
-        plans = dict(row.split(": ") for row in (HERE / "released-plans.txt").read_text().splitlines() if not row.startswith("#"))
+        plans = released_plans()
         row = self.grade(plans, *(claim(name, plan) for name, plan in plans.items()))
         self.assertEqual((row["notes"], row["total"]), ("", str(len(plans))))
 
@@ -72,6 +71,23 @@ class Challenges(unittest.TestCase):
             self.assertRegex(row["notes"], f"is marked as solved, but its replay does not pass: .*{reason}")
             self.assertNotIn("\x1b", self.graded.stdout)
             self.assertNotIn("<b>solved</b> =", Path("grades.html").read_text())
+
+    def test_the_fault_that_a_challenge_names_must_be_needed_unless_it_was_handed_in_earlier(self):
+        name = "raft/break-it/two-faults"
+        plan = "rules 1 0 0 0 0 0; cut n2 at 0; crash n3 at 1290 for 100"
+        self.assertEqual(self.grade([name], claim(name, f"edition 11; {plan}"))["total"], "1")
+        row = self.grade([name], claim(name, f"edition 12; {plan}"))
+        self.assertEqual(row["total"], "0")
+        self.assertIn("the same happens without the fault", row["notes"])
+        self.assertIn("two-faults-without-fault", orrery("guide", "raft", "--figure", "break-it", "--plan", plan).stdout)
+
+    def test_students_share_an_attack_only_if_they_chose_the_same_rules(self):
+        Path("set.yaml").write_text(f"items:\n  - challenge: {REPAIR}\n")
+        choices = {f"s{i}": int(i % 3 != 2) for i in range(3 * os.cpu_count())}
+        for student, choice in choices.items():
+            Path(student).write_text(name_line(student) + claim(REPAIR, f"edition 12; rules {choice}", student=student))
+        rows = csv.DictReader(orrery("grade", *choices, "--problem-set=set.yaml", "--csv").stdout.splitlines())
+        self.assertEqual({row["student"]: int(row["total"]) for row in rows}, choices)
 
     def test_a_plan_cannot_leave_out_the_fixed_faults(self):
         self.edit("figures/blocked.yaml", "when: [stalled]", "when: [repaired]")

@@ -115,6 +115,9 @@ class Chapters(OnNewMachine):
         for figure in Path("labs/cap/figures").iterdir():
             figure.rename(figure.with_suffix(".png"))
         self.assertIn("[ ] single-primary", orrery("labs", "cap").stdout)
+        Path("labs/cap/figures/plot.yaml").write_text("timeouts: [250, 450]\n")
+        Path("labs/cap/guide.md").write_text("# CAP\n\nThis guide shows no figure.\n")
+        self.assertIn("[ ] single-primary", orrery("labs", "cap").stdout)
         lab = Path("labs/cap/lab.yaml")
         lab.write_text(lab.read_text().replace("\nchapters:", "\nunlisted: [single-primary]\nchapters:"))
         self.assertNotIn("single-primary", orrery("labs", "cap").stdout)
@@ -137,6 +140,21 @@ class Progress(OnNewMachine):
         self.setUp()
         orrery("notebook", "--add", saved)
         self.assertEqual(progress("raft"), expected)
+
+    def test_an_import_keeps_the_student_and_gives_them_none_of_a_classmates_work(self):
+        self.start_observer()
+        self.ask(completed(ELECT))
+        saved = Path("saved").resolve()
+        orrery("notebook", "--student", "Ben", "--save", saved)
+        self.setUp()
+        self.start_observer()
+        self.ask(completed(SPLIT))
+        orrery("notebook", "--student", "Ada")
+        for _ in range(2):
+            self.assertIn("work of Ben, but you are still working as Ada", orrery("notebook", "--add", saved).stderr)
+            self.assertEqual(progress("raft"), {SPLIT: "done"})
+        orrery("notebook", "--student", "Ben")
+        self.assertEqual(progress("raft"), {ELECT: "done"})
 
     def test_students_who_share_a_machine_have_their_own_progress(self):
         self.start_observer()

@@ -11,6 +11,25 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 EXAMPLE = re.search(r"^```yaml\n(.*?)^```", (ROOT / "docs/editable.md").read_text(), re.M | re.S)[1]
+RAFT = """editable:
+  protocol: raft
+  lanes: [{node: 1, name: A}, {node: 2, name: B}, {node: 3, name: C}]
+  settings: [heartbeat_ms=150, election_ms_min=2000, election_ms_max=2000]
+  lead_in: [{at_ms: -1150, do: do n1 campaign}]
+  lead_in_ms: 1200
+  latency_ms: 60
+  span_ms: 1000
+  settle_ms: 1000
+  outage_ms: 300
+  requests:
+    - {label: Amy, node: 1, at_ms: 100, ask: [SET ticket Amy NX]}
+    - {label: Joe, node: 1, at_ms: 600, ask: [GET ticket], spare: true}
+    - {label: Bo, node: 1, at_ms: 600, ask: [GET seat], spare: true}
+    - {label: Kim, node: 1, at_ms: 600, ask: [GET ticket], spare: true}
+  offers: [add-request]
+  rules: [{say: A vote is ___., choices: [{say: granted}, {say: given}]}]
+  attack: {faults: [lose, cut], most: 1, finds: [unsafe]}
+"""
 
 
 class Editable(unittest.TestCase):
@@ -46,6 +65,7 @@ class Editable(unittest.TestCase):
             ("heartbeat", "pause n2 at 400 for 400; crash n2 at 750", "The silence began before the crash, with a pause."),
             ("heartbeat", "crash n2 at 400 for 100; pause n2 at 550 for 900", "restarts and then pauses"),
             ("heartbeat", "crash n2 at 400 for 100; crash n2 at 510 for 100", "misses two crashes"),
+            ("heartbeat", "rules 1 0 0; dial 392", "The worst-case detection time is 472 ms."),
             ("heartbeat", "crash n2 at 510 for 100; delay 2>1:Beat#8 by 400", "and never received."),
             ("heartbeat", "dial 300; lose 2>1:Beat#7; pause n2 at 850 for 400", "last false positive, the server pauses"),
             ("heartbeat", "crash n1 at 1700", "The monitor has stopped"),
@@ -82,9 +102,6 @@ class Editable(unittest.TestCase):
             ("protocol: twopc", "protocol: tokenization", "has no story"),
             ("node: 3, name", "node: 4, name", "node 3 needs a lane"),
             ("span_ms: 1200", "span_ms: 4000000", "at most 20000"),
-            ("move, restart", "move, explode", "'explode' is no gesture"),
-            ("never-ask", "never-asks", "never-asks"),
-            ("retry_ms=400", "retry=400", "retry"),
             ("retry_ms=400", "n2.clock_skew_ms=soon", "clock_skew_ms is 'soon'"),
             ("name: stall", "name: Stall!", "a challenge needs a name"),
             ("kind: crash, node: 1, from_ms: 470", "kind: pause, node: 1, from_ms: 470", "does not offer the fault 'pause'"),
@@ -93,6 +110,51 @@ class Editable(unittest.TestCase):
             with self.subTest(message):
                 self.figure.write_text(EXAMPLE.replace(old, new))
                 self.assertIn(message, self.orrery(1, "guide", "shop", "--headless"))
+
+    def test_a_misspelled_word_is_an_error_with_its_line(self):
+        for old, new, word in (
+            ("protocol: twopc", "protocol: twocp", "twocp"),
+            ("move, restart", "move, explode", "explode"),
+            ("never-ask", "never-asks", "never-asks"),
+            ("retry_ms=400", "retry=400", "retry"),
+            ("retry_ms=400", "n2.variant=basci", "basci"),
+            ("{kind: crash, node: 1, from_ms: 900", "{kind: crsh, node: 1, from_ms: 900", "crsh"),
+            ("faults: [crash]", "faults: [crahs]", "crahs"),
+            ("most: 1", "most: 1, finds: [usafe]", "usafe"),
+            ("most: 1", "mots: 1", "mots"),
+            ("[stalled, repaired]", "[stalled, two-leaders]", "two-leaders"),
+            ("      show_me", "      unless: [puase]\n      show_me", "puase"),
+            ("  span_ms", "  shows: [lokcs]\n  span_ms", "lokcs"),
+            ("  span_ms", "  harms: [twopc/alkie]\n  span_ms", "alkie"),
+        ):
+            with self.subTest(word):
+                text = EXAMPLE.replace(old, new)
+                self.figure.write_text(text)
+                line = text[:text.index(word if word != "retry" else new)].count("\n") + 1
+                self.assertRegex(self.orrery(1, "guide", "shop", "--headless"), rf"pay\.yaml:{line}:\d+: .*{word}")
+        self.figure.write_text(EXAMPLE)
+        (self.home / "labs/shop/guide.yaml").write_text("title: Shop\npromise: Pay.\neditable:\n  protocol: twopc\n  shows: [lock]\n")
+        self.assertRegex(self.orrery(1, "guide", "shop", "--headless"), r"guide\.yaml:5:\d+: .*did you mean locks")
+
+    def test_the_attack_does_not_depend_on_what_is_drawn(self):
+        reports = set()
+        for shows in ("terms", "terms, heartbeats, commits, disk"):
+            self.figure.write_text(f"{RAFT}  shows: [{shows}]\n")
+            reports.add(self.orrery(0, "guide", "shop", "--headless", "--trials", "0"))
+        self.assertEqual(len(reports), 1, reports)
+
+    def test_only_a_read_of_the_ticket_is_about_the_ticket(self):
+        self.figure.write_text(RAFT)
+        self.assertRegex(self.run_plan(0, "request 0 n1 at 100; request 2 n1 at 600"), "Bo: OK .* Amy gets the ticket")
+        self.assertRegex(self.run_plan(0, "request 0 n1 at 100; request 3 n1 at 600"), "Kim: sold .* Kim hears that the ticket is sold")
+
+    def test_only_the_number_of_events_limits_a_run(self):
+        lanes = ", ".join(f"{{node: {node}, name: {name}}}" for node, name in enumerate("ABC", 1))
+        figure = f"editable: {{protocol: heartbeat, lanes: [{lanes}], settings: [interval_ms=50], latency_ms: 40, span_ms: 20000, outage_ms: 1}}"
+        self.figure.write_text(figure)
+        self.assertIn("suspects nobody", self.run_plan(0, "edition 12"))
+        self.figure.write_text(figure.replace("=50", "=5"))
+        self.assertIn("more than 20,000 events", self.run_plan(3, "edition 12"))
 
     def test_a_bad_plan_is_refused_with_its_reason(self):
         for plan, message in (

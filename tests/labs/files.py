@@ -1,9 +1,11 @@
 """Checks that no command loses a user's file, whether it succeeds, fails or is killed."""
 
 import base64
+import fcntl
 import json
 import os
 import resource
+import struct
 import subprocess
 import tempfile
 import unittest
@@ -136,6 +138,48 @@ class Replacing(Folder):
                 self.assertEqual(redirected.read(), expected)
             with subprocess.Popen([ORRERY, *command.split(), "pipe"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
                 self.assertEqual(Path("pipe").read_text(), expected)
+
+
+class Leftovers(Folder):
+    def test_the_next_command_removes_only_what_no_command_is_using(self):
+        self.succeed(SANDBOX, "--record", "in.orr")
+        runs = Path("state/orrery/runs")
+        for name in "unlisted-1", "unlisted-2":
+            (runs / name / "n1").mkdir(parents=True)
+        for name in ".orrery-1.tmp", ".orrery-7.tmp":
+            Path(name).write_text("partial")
+        for path in ".orrery-1.tmp", runs / "unlisted-1":
+            descriptor = os.open(path, os.O_RDONLY)
+            self.addCleanup(os.close, descriptor)
+            fcntl.flock(descriptor, fcntl.LOCK_EX)
+        self.succeed(EXPORTS[0], "out")
+        self.succeed("runs")
+        self.assertEqual([path.name for path in Path().glob(".*")], [".orrery-1.tmp"])
+        self.assertEqual(os.listdir(runs), ["unlisted-1"])
+
+    def test_a_replaced_file_keeps_its_access_control_list(self):
+        name, anyone = "system.posix_acl_access", 0xffffffff
+        entries = (0x01, 6, anyone), (0x02, 6, 12345), (0x04, 0, anyone), (0x10, 6, anyone), (0x20, 0, anyone)
+        access_list = struct.pack("<I", 2) + b"".join(struct.pack("<HHI", *entry) for entry in entries)
+        Path("out").touch()
+        try:
+            os.setxattr("out", name, access_list)
+        except OSError:
+            self.skipTest("this file system has no access control lists")
+        self.succeed("notebook --save out")
+        self.assertEqual(os.getxattr("out", name), access_list)
+
+    def test_a_mounted_file_is_overwritten(self):
+        unshare = ["unshare", "--map-root-user", "--mount", "sh", "-c"]
+        for name in "run.orr", "history", "mounted.orr", "mounted":
+            Path(name).touch()
+        mount = "mount --bind run.orr mounted.orr && mount --bind history mounted"
+        if subprocess.run([*unshare, mount], stderr=subprocess.DEVNULL, check=False).returncode:
+            self.skipTest("this system forbids user namespaces")
+        script = f'{mount} && "$0" {SANDBOX} --record mounted.orr && "$0" export mounted.orr --to shiviz -o mounted'
+        subprocess.run([*unshare, script, ORRERY], stdin=subprocess.DEVNULL, capture_output=True, check=True)
+        self.assertIn("you: end", Path("history").read_text())
+        self.assertEqual(self.succeed("export run.orr --to shiviz -o -").stdout, Path("history").read_text())
 
 
 class Recordings(Folder):

@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from notebooks import failed_line, name_line, solved_line
+from notebooks import failed_line, former_name_line, name_line, passed_line, solved_line
 
 ORRERY = f"{os.environ['ORRERY_BIN']}/orrery"
 CAUSE, TUNE, DIAGNOSE = (f"heartbeat/{name}" for name in ("mutual-suspicion", "fast-and-accurate", "false-suspicions"))
@@ -110,8 +110,32 @@ class Grading(unittest.TestCase):
 
     def test_a_teacher_can_accept_other_names_but_not_a_classmates(self):
         files = {"unnamed": solved("") + name_line("s1"), "typo": solved("s22") + name_line("s2"), "copy": solved("s1") + name_line("s3")}
-        self.assertEqual([(row[CAUSE], row["total"]) for row in grade(files)[1]], [("0", "")] * 3)
+        self.assertEqual([(row[CAUSE], row["total"]) for row in grade(files)[1]], [("1", "1"), ("0", ""), ("0", "")])
         self.assertEqual([row["total"] for row in grade(files, "--accept-other-names")[1]], ["1", "1", ""])
+
+    def test_work_without_a_name_or_under_a_former_one_counts_unless_it_is_a_classmates(self):
+        def renamed(former, name):
+            return solved(former) + passed_line(former, "id-generator") + name_line(name) + former_name_line(name, former)
+
+        _, rows = grade({"corrected": renamed("Ad", "Ada"), "copied": renamed("Cy", "Bo"), "unnamed": solved("") + name_line("Cy")})
+        self.assertEqual({row["student"]: row["total"] for row in rows}, {"Ada": "2", "Bo": "", "Cy": "1"})
+        self.assertRegex(str(rows), "solved as Ad.*solved without a name")
+
+    def test_the_first_name_keeps_an_unnamed_solution_until_it_is_declared_a_former_name(self):
+        Path("shared/orrery").mkdir(mode=0o700, parents=True)
+        Path("shared/orrery/notebook").write_text(solved(""))
+        with mock.patch.dict(os.environ, XDG_STATE_HOME=os.path.abspath("shared")):
+            for flags, counts in (["--student=Ada"], True), (["--student=Ben"], False), (["--formerly=Ada"], True):
+                orrery("notebook", *flags, "--save", "shared.notebook")
+                self.assertEqual(grade({}, "shared.notebook")[1][0]["total"] == "1", counts, flags)
+                self.assertEqual("(solved)" in orrery("tasks", "heartbeat").stdout, counts, flags)
+
+    def test_a_table_that_cannot_be_written_is_reported(self):
+        Path("ada").write_text(solved("Ada"))
+        with open("/dev/full", "w") as full:
+            run = subprocess.run([ORRERY, "grade", "ada", "--csv"], stdout=full, stderr=subprocess.PIPE, text=True, check=False)
+        self.assertEqual(run.returncode, 1)
+        self.assertIn("cannot write the output", run.stderr)
 
     def test_a_long_notebook_keeps_its_oldest_solution(self):
         self.assertEqual(grade({"long": solved("s1") + name_line("s1") * 20000})[1][0]["total"], "1")

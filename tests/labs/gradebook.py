@@ -260,6 +260,27 @@ class Gradebooks(Course):
                          "First name,Last name,Assignment: Week 1 (Real)\nStudent,B,\nStudent,A,-\n"):
             self.assertEqual([row[2:] for row in self.fill(exported)[1:]], [[""], ["2.5"]])
 
+    def test_a_grade_is_scaled_to_the_gradebooks_maximum(self):
+        write({"in/Student A_12_assignsubmission_file_/x": passed_line("", IDS)})
+        for exported, grade in (("Identifier,Full name,Grade,Maximum grade\nParticipant 12,Student A,,100.00\n", "66.67"),
+                                ('Identifier,Full name,Grade,Maximum grade\nParticipant 12,Student A,,"4,00"\n', "2,67"),
+                                ("Student,Section,Week 1 (77)\nPoints Possible,,3\nStudent A,B,\n", "2"),
+                                ('Student,Section,Week 1 (77)\nPoints Possible,,"1,500.00"\nStudent A,B,\n', "1000"),
+                                ("Student,Section,Week 1 (77)\nPoints Possible,,0\nStudent A,B,\n", "5"),
+                                ("Name,Section,Week 1 [Total Pts: 30 Score] |66\nStudent A,B,\n", "20")):
+            self.assertEqual(self.fill(exported)[-1][2], grade, exported)
+            self.assertEqual("were scaled" in self.done.stderr, grade != "5")
+
+    def test_an_unclear_maximum_is_refused(self):
+        write({"in/Student A_12_assignsubmission_file_/x": passed_line("", IDS)})
+        layouts = ('Identifier,Full name,Grade,Maximum grade\nParticipant 12,Student A,,"{}"\n',
+                   'Student,Section,Week 1 (77)\nPoints Possible,,"{}"\nStudent A,B,\n')
+        for layout in layouts:
+            for maximum in ("1,000", "1.500", "1 000", "Pass or fail", "inf"):
+                self.assertEqual((self.fill(layout.format(maximum)), self.done.returncode), ([], 2))
+                self.assertIn(f"is '{maximum}'", self.done.stderr)
+            self.assertEqual(self.fill(layout.format("300.000"))[-1][2], "200")
+
     def test_groups_are_refused(self):
         write({"in/Team 1_13_assignsubmission_file/x": passed_line("Student A", IDS), "in/team2_1002_5_x": passed_line("s2", IDS)})
         worksheet = [["Identifier", "Full name", "Gruppe", "Grade"], ["Participant 11", "Student A", "Team 1", ""], ["Participant 13", "Student C", "", ""]]

@@ -1,4 +1,4 @@
-"""Checks the built-in guide that is named, or else the rules for guides that teachers write."""
+"""Checks the built-in guide that is named together with its lab, or else the rules for guides that teachers write."""
 
 import json
 import os
@@ -28,9 +28,11 @@ def anchors_of(guide):
 
 def problems_of(guide):
     text = (ROOT / "labs" / guide / "guide.md").read_text()
-    checked = orrery("guide", guide, "--headless")
-    if checked.returncode or checked.stderr:
-        yield checked.stderr
+    # Checking a lab includes checking the figures of its guide.
+    is_lab = (ROOT / "labs" / guide / "lab.yaml").exists()
+    checked = orrery("labs", "check", ROOT / "labs" / guide) if is_lab else orrery("guide", guide, "--headless")
+    if checked.returncode or checked.stderr or "warning" in checked.stdout or "every figure of the guide passed" not in checked.stdout:
+        yield checked.stdout + checked.stderr
     if orrery("guide", guide, ORRERY_SEED="5").stdout != orrery("guide", guide, ORRERY_SEED="6").stdout:
         yield "the figures do not always give the same runs"
     if not re.search(r"\n## Summary\n\n(> \d\. .+\n){3,7}\Z", text):
@@ -76,6 +78,26 @@ class Rules(unittest.TestCase):
         self.assertEqual((run.returncode, run.stderr), (0, ""))
         self.assertIn("figures: 1, runs: 3", run.stdout)
         self.assertEqual(list(self.home.rglob("*.orr")), [])
+
+    def test_a_step_that_waits_in_vain_names_the_command_that_was_rejected(self):
+        self.write_figure("""stage: sequence
+groups: [{name: store, protocol: kv, count: 1}, {name: client, protocol: caller, count: 1}]
+beats:
+  - do: do n2 ask n1 DEL x
+    until: [{event: caller.Told, as: told}]
+    tell: [{of: told, say: The key is gone.}]
+""")
+        run = self.run_orrery("guide", "timeouts", "--headless")
+        self.assertRegex(run.stderr, "timed out waiting .*; n2 rejected a command: .*GET or SET")
+
+    def test_a_lab_can_have_hundreds_of_steps(self):
+        step = "  - {title: Step, say: A heartbeat arrives., seconds: 1, until: [{event: receive Beat node=n1}]}\n"
+        lab = ("name: long\ntitle: Long\npromise: Wait.\ngroup: Failure\nstage: heartbeat\nseconds: 300\n"
+               "groups: [{protocol: heartbeat, count: 2}]\n")
+        last = "  - {title: Crash, say: n2 crashes., seconds: 1, do: kill n2}\n"
+        (self.home / "long.yaml").write_text(f"{lab}beats:\n{step * 299}{last}")
+        run = self.run_orrery("run", self.home / "long.yaml", "--sim", "--headless")
+        self.assertEqual(run.returncode, 0, run.stderr)
 
     def test_the_text_has_the_captions_of_every_run_but_no_answer(self):
         self.write_text("> [A crash.](figures/crash.yaml)\n\n<details><summary>Answer</summary>\n\nFolded.\n\n</details>\n\nLast.\n")

@@ -1,6 +1,7 @@
 """Writes notebook lines by hand, as a dishonest student or a benchmark would."""
 
 import base64
+from pathlib import Path
 
 
 def varint(number):
@@ -33,6 +34,17 @@ def solved_line(student, task, attempt):
     return line(field(1, task) + field(12, packed))  # NotebookEntry in lab.proto and TaskAttempt in attempt.proto
 
 
+def challenge_line(student, name, plan, passed=1):
+    attempt = field(1, student) + (field(3, field(2, plan)) if plan else b"") + field(6, passed)
+    return line(field(1, f"challenge:{name}") + field(2, f"challenge:{name}") + field(12, attempt) + field(13, student))
+
+
+def released_plans():
+    """Returns solutions that students may have handed in, by the names of their challenges."""
+    rows = Path(__file__).with_name("released-plans.txt").read_text().splitlines()
+    return dict(row.split(": ") for row in rows if not row.startswith("#"))
+
+
 def passed_line(student, assignment, program="", **stamp):
     """A line that says that a programming assignment was passed."""
     attempt = field(1, student) + field(6, 1)
@@ -46,6 +58,10 @@ def failed_line(student, assignment, scenario, program="", **stamp):
 
 def name_line(student, **stamp):
     return line(field(2, "name") + field(12, field(1, student)), **stamp)
+
+
+def former_name_line(student, former):
+    return line(field(2, "formerly") + field(4, former) + field(12, field(1, student)) + field(13, student))
 
 
 def line(entry, wall_ns=0, version=""):

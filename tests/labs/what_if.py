@@ -107,6 +107,7 @@ class OwnLab(unittest.TestCase):
                  "mine?plan=crash+n9+at+5&edition=11": "node 9", "mine?plan=%zz&edition=11": "damaged",
                  "mine?plan=crash+n1+at+5%00&edition=11": "damaged", f"mine?plan={'x' * 9000}&edition=11": "at most 6000",
                  f"mine?title={'x' * 81}&edition=11": "80 characters", "mine?note=%1B[2J&edition=11": "plain text",
+                 "mine?plan=lose+%1B[2J&edition=11": "needs a name", "mine?plan=lose+%C2%9B2J&edition=11": "needs a name",
                  "mine/5": "five servers", "mine/4": "damaged", "../mine": "damaged", "yours": "no guide 'yours'", "wal": "no \"What if"}
         for link, message in cases.items():
             with self.subTest(link[:60]):

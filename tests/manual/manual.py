@@ -8,6 +8,7 @@ import glob
 import itertools
 import os
 import re
+import signal
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
@@ -68,6 +69,8 @@ def main():
     if unknown := [name for name in wanted if name not in by_name]:
         print(f"There is no page {unknown[0]!r}. The pages are: {' '.join(names)}")
         return 2
+    # A shell's background job ignores SIGINT. The terminals would inherit that, and each would end only at its timeout.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     failed = False
     with ThreadPoolExecutor(PAGES_AT_ONCE) as pool:
         for report in pool.map(lambda name: check_page(root, orrery, by_name[name]), wanted or names):

@@ -6,6 +6,7 @@ A failure prints a short script. Pass it to --script to read the narration. "PRO
 
 import argparse
 import collections
+import gc
 import importlib
 import re
 import sys
@@ -155,6 +156,7 @@ def main():
     parser.add_argument("--script", help="play one script, and print its narration and the answer of `why`")
     parser.add_argument("--events", nargs="*", default=(), help="with --script, also print the events of these kinds or types")
     options = parser.parse_args()
+    gc.set_threshold(100_000)  # The events form no cycles, so frequent collections would scan them in vain.
     if not options.script and not options.protocols:
         parser.error("name a protocol or a script")
     try:

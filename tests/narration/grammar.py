@@ -49,6 +49,14 @@ class Duration:
         return f"{self.ns / 1e6:g} ms"
 
 
+def required_excerpt(template):
+    """Returns a string that occurs in every sentence that matches the template."""
+    fixed, removed = re.sub(r"\\.|\{.*?\}", "\n", template), 1
+    while removed:
+        fixed, removed = re.subn(r"[(\[][^()\[\]]*[)\]]", "\n", fixed)
+    return "" if "|" in fixed else max(fixed.split("\n"), key=len)[1:]  # The first letter may have either case.
+
+
 @dataclasses.dataclass(eq=False)
 class Rule:
     template: str
@@ -65,6 +73,7 @@ class Rule:
             else:
                 pattern += symbols.get(token) or re.escape(token[-1])
         self.pattern = re.compile(pattern)
+        self.excerpt = required_excerpt(self.template)
 
 
 class Rules:
@@ -102,7 +111,7 @@ class Rules:
         """Returns each rule that applies to the text or to one of its clauses, with the text of its arguments."""
         found = []
         other_case = text[:1].swapcase() + text[1:]
-        for rule in self.rules:
+        for rule in [rule for rule in self.rules if rule.excerpt in text]:
             if match := rule.pattern.fullmatch(text) or rule.pattern.fullmatch(other_case):
                 clauses = [self.parse(part) for kind, part in zip(rule.kinds, match.groups()) if kind == "clause" and part]
                 found += sum(clauses, [(rule, match.groups())]) if all(clauses) else []
@@ -112,9 +121,10 @@ class Rules:
         return found
 
 
+@functools.lru_cache(20000)
 def split_sentences(text):
     """Splits at the periods outside quotations."""
-    return [part for part in re.split(r'(?<!\.\.)\. (?![a-z]+\b(?!=))(?=(?:[^"]*"[^"]*")*[^"]*$)', text.removesuffix(".")) if part]
+    return tuple(part for part in re.split(r'(?<!\.\.)\. (?![a-z]+\b(?!=))(?=(?:[^"]*"[^"]*")*[^"]*$)', text.removesuffix(".")) if part)
 
 
 def parse_count(text):

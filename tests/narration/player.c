@@ -9,6 +9,7 @@
  *
  *   wait MS      lets time pass, and prints [time, newest event, changed incidents]
  *   events TYPE  prints the events of one kind, such as "send", or type, such as "raft.Elected"
+ *   deliveries   prints [ordinal, receiver, sender, cause] for each event of the kind "receive"
  *   event N      prints one event
  *   why          prints the answer of `orrery why`
  *   COMMAND      prints null, or why the cluster rejected the command */
@@ -30,6 +31,7 @@ struct player {
     struct tracker *tracker;
     struct schema *schema;
     uint64_t now_ns, newest, revision;
+    struct buf types; /* A pointer to the name of each event's kind or type, by ordinal. */
     struct buf answer;
 };
 
@@ -58,18 +60,38 @@ static void pass_time(struct player *p, uint64_t ms)
     buf_free(&packed);
 }
 
-static void list_events(struct player *p, const char *wanted)
+/* Reading an event is slow, and the audit asks for dozens of types. */
+static void index_types(struct player *p)
 {
     struct entry e;
-    buf_printf(&p->answer, "[");
-    for (uint64_t at = 1; timeline_get(p->timeline, at, &e); at++) {
+    while (timeline_get(p->timeline, p->types.len / sizeof(const char *) + 1, &e)) {
         const char *type = e.head.body == ORRERY__EVENT__BODY_TRACE
                                ? schema_name(timeline_trace_type(p->timeline, &e))
                                : timeline_kind(e.head.body);
-        if (strcmp(type, wanted) != 0)
+        buf_append(&p->types, bytes_of(&type, sizeof type));
+    }
+}
+
+static void print_delivery(struct timeline *timeline, const struct entry *e, struct buf *into)
+{
+    (void)timeline;
+    buf_printf(into, "[%" PRIu64 ",%" PRIu32 ",%" PRIu32 ",%" PRIu64 "]", e->ordinal, e->node,
+               e->head.peer, e->cause);
+}
+
+static void list_events(struct player *p, const char *wanted,
+                        void (*print)(struct timeline *, const struct entry *, struct buf *))
+{
+    struct entry e;
+    index_types(p);
+    const char *const *types = (const void *)p->types.base;
+    buf_printf(&p->answer, "[");
+    for (size_t i = 0; i < p->types.len / sizeof *types; i++) {
+        if (strcmp(types[i], wanted) != 0)
             continue;
-        buf_printf(&p->answer, "%s", p->answer.len > 1 ? "," : "");
-        timeline_json(p->timeline, &e, &p->answer);
+        CHECK(timeline_get(p->timeline, i + 1, &e));
+        buf_append(&p->answer, bytes_str(p->answer.len > 1 ? "," : ""));
+        print(p->timeline, &e, &p->answer);
     }
     buf_printf(&p->answer, "]");
 }
@@ -104,7 +126,9 @@ static void answer(struct player *p, const char *line)
     if (strncmp(line, "wait ", 5) == 0) {
         pass_time(p, strtoull(argument, NULL, 10));
     } else if (strncmp(line, "events ", 7) == 0) {
-        list_events(p, argument + 1);
+        list_events(p, argument + 1, timeline_json);
+    } else if (strcmp(line, "deliveries") == 0) {
+        list_events(p, "receive", print_delivery);
     } else if (strncmp(line, "event ", 6) == 0) {
         if (timeline_get(p->timeline, strtoull(argument, NULL, 10), &e))
             timeline_json(p->timeline, &e, &p->answer);

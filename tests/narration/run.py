@@ -1,9 +1,10 @@
 """A run's raw events and the incidents that a viewer saw, as reported by player.c."""
 
 import bisect
+import collections
 import json
 import subprocess
-from operator import itemgetter
+from operator import attrgetter, methodcaller
 
 from world import worlds_of
 
@@ -11,13 +12,21 @@ MS = 1_000_000
 LOOK_AFTER_MS = (40, 200, 600)  # After that, a viewer looks once per LOOK_EVERY_MS.
 LOOK_EVERY_MS = 1500
 EVENTS_MAX = 150_000  # Some settings flood the network, and a wait then ends early.
+INDEXED_FIELDS = ("ns", "on")  # Every event has these fields. The first one narrows a search most.
 
 
 class Record(dict):
     """A JSON object with attribute access. The JSON omits empty lists and unset messages, so a missing field is ()."""
 
     def __getattr__(self, key):
-        return self.get(key.rstrip("_"), ())
+        # Python gets here only after a slow, failed lookup, so later reads of this field use a property.
+        setattr(Record, key, property(methodcaller("get", key.rstrip("_"), ())))
+        return getattr(self, key)
+
+
+DECODER = json.JSONDecoder(object_hook=Record)
+ORDINAL = attrgetter("ordinal")
+Delivery = collections.namedtuple("Delivery", "ordinal on from_ cause")
 
 
 def flatten(raw):
@@ -32,6 +41,16 @@ def flatten(raw):
 def text_of(field):
     """Decodes a bytes field, which the JSON gives in hexadecimal unless it is printable."""
     return bytes.fromhex(field[2:]).decode(errors="replace") if field.startswith("0x") else field
+
+
+def deliveries_of(run):
+    return list(map(Delivery._make, run.query("deliveries")))
+
+
+def between(events, first, last):
+    begin = bisect.bisect_left(events, first.ordinal, key=ORDINAL) if first else 0
+    end = bisect.bisect_right(events, last.ordinal, key=ORDINAL) if last else len(events)
+    return events[begin:end]
 
 
 class NotStarted(Exception):
@@ -67,7 +86,7 @@ class Run:
             if self.process.wait() == 2:
                 raise NotStarted(answer.decode())
             raise RuntimeError(f"the player crashed: {'; '.join(self.script)}; {line}")
-        return json.loads(answer, object_hook=Record)
+        return DECODER.decode(answer.decode())
 
     def act(self, command):
         """Returns why the cluster rejected the command, or None."""
@@ -114,13 +133,27 @@ class Run:
         if kind not in self.cache:
             self.cache[kind] = [flatten(raw) for raw in self.query(f"events {kind}")]
         found = self.cache[kind]
-        begin = bisect.bisect_left(found, first.ordinal, key=itemgetter("ordinal")) if first else 0
-        end = bisect.bisect_right(found, last.ordinal, key=itemgetter("ordinal")) if last else len(found)
-        found = found[begin:end]
+        for key in INDEXED_FIELDS:
+            if isinstance(fields.get(key), int):
+                found = self.index(kind, key).get(fields.pop(key), [])
+                break
+        found = between(found, first, last)
         for key, wanted in fields.items():
             key, allowed = key.rstrip("_"), wanted if isinstance(wanted, (set, frozenset)) else (wanted,)
             found = [e for e in found if e.get(key) in allowed]
         return found
+
+    def index(self, kind, key):
+        """Groups the events of a kind by the value of a field."""
+        if (name := ("index", kind, key)) not in self.cache:
+            groups = self.cache[name] = {}
+            for e in self.cache[kind]:
+                groups.setdefault(e[key], []).append(e)
+        return self.cache[name]
+
+    def deliveries(self, first, last):
+        """Returns the "receive" events without their messages, which take far longer to decode."""
+        return between(self.derived(deliveries_of), first, last)
 
     def input_of(self, event):
         """Returns the message, timer, request or other input that a node was handling when it emitted the event."""
@@ -132,8 +165,10 @@ class Run:
     def worlds(self, first, last):
         """Returns every state that the cluster was in from one event to another."""
         every = self.derived(worlds_of)
-        begin, end = (bisect.bisect_right(every, e.ordinal, key=lambda w: w.ordinal) for e in (first, last))
+        begin = bisect.bisect_right(every, first.ordinal, key=ORDINAL)
+        end = bisect.bisect_right(every, last.ordinal, key=ORDINAL)
         return every[begin - 1:end]
 
     def world(self, event):
-        return self.worlds(event, event)[0]
+        every = self.derived(worlds_of)
+        return every[bisect.bisect_right(every, event.ordinal, key=ORDINAL) - 1]

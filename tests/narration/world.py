@@ -44,6 +44,7 @@ class World:
     disks: dict = dataclasses.field(default_factory=dict)
     link_rules: tuple = ()  # (senders, receivers, faults), where no receivers means every node, including later ones.
     # The faults of `link --only` are in the same rules, under keys such as ("Vote", "loss").
+    known_links: dict = dataclasses.field(default_factory=dict, init=False, compare=False)  # The results of link().
 
     @property
     def running(self):
@@ -54,6 +55,11 @@ class World:
 
     def link(self, sender, receiver):
         """Returns the faults of one direction of a link, with the keys of LINK_FIELDS, "hold" and those of typed faults."""
+        if (sender, receiver) not in self.known_links:
+            self.known_links[sender, receiver] = self.combine_link_rules(sender, receiver)
+        return self.known_links[sender, receiver]
+
+    def combine_link_rules(self, sender, receiver):
         faults = {}
         for senders, receivers, changes in self.link_rules:
             if sender in senders and sender != receiver and (receiver in receivers if receivers else receiver != CLIENTS):
@@ -70,6 +76,7 @@ class World:
         return frozenset(peer for peer in peers if not self.blocked(node, peer) and not self.blocked(peer, node))
 
     def change_links(self, senders, receivers, changes, one_way):
+        self.known_links = {}
         self.link_rules += ((senders or self.nodes, receivers, changes),)
         if not one_way:
             self.change_links(receivers, senders, changes, True)

@@ -118,6 +118,7 @@ def check_go():
     sources = [shutil.copy(file, scratch) for file in (HERE / "ids.go", HERE.parents[1] / "starters/go/orrery.go")]
     simulate("go run with Orrery's library", IDS, [go, "run", "-tags", "unused", *sources])
     simulate("go run passes arguments", RESTARTS, [go, "run", *sources, "no-disk"], 1, "unique")
+    simulate("go run cannot follow env", IDS, ["env", "A=b", go, "run", "."], 2, "'env' cannot come before")
     simulate("go run needs a package that exists", IDS, [go, "run", "missing.go"], 2, "could not build")
     goroutines = [go, "run", HERE / "goroutines.go"]
     if int(re.match(r"go1\.(\d+)", versions[go])[1]) < 21:
@@ -126,6 +127,7 @@ def check_go():
     matches_a_real_run([go, "run", HERE / "everyday.go"])
     repeats("goroutines", goroutines)
     simulate("the process ID and other facts about the machine", IDS, [go, "run", HERE / "machine.go"])
+    simulate("a fresh boot repeats the process ID", f"{IDS} --set identical_starts=true", [go, "run", HERE / "machine.go"], 1, "unique")
     simulate("goroutines across restarts", RESTARTS, goroutines)
     stuck = Path(scratch, "stuck.go")
     stuck.write_text((HERE / "goroutines.go").read_text().replace("time.Sleep(time.Millisecond)", "<-make(chan bool)"))
@@ -136,7 +138,7 @@ def check_go():
         ("socket", "net", 'net.Dial("unix", "missing")', 2, r"net\.Dial\(\)"),
         ("unportable", "syscall", "syscall.Gettid()", 2, "Gettid.*does not build for WASI"),
         ("typo", "os", "os.Typo()", 2, "Typo.*could not build"),
-        ("poll", "os", "for len(os.Args) > 0 {}", 3, "other goroutines"),
+        ("poll", "os", "for len(os.Args) > 0 {}", 3, "other goroutines.*--real"),
         ("panic", "os", "_ = os.Args[9]", 1, "index out of range"),
     ):
         ends(f"{name}.go", f'package main\nimport "{package}"\nfunc main() {{ {call} }}', code, pattern)

@@ -20,7 +20,7 @@ SHORT = f"unique-ids --nodes 1 --faults none --rate 10 --for 1s --seed {SEED} --
 
 SEQUENCES = int(os.environ.get("ORRERY_SEQUENCES", "300"))
 # The output of pinned.c can change only together with the version of the scheduling rules.
-RULES, PINNED = 3, "f39743b28918d709"
+PINNED = "f39743b28918d709"
 
 # This program speaks the step protocol without looking at the environment, and only after a delay.
 SPEAKER = r"""#include <poll.h>
@@ -194,14 +194,13 @@ class Launcher(Case):
     def test_each_node_and_run_has_its_own_temporary_folder(self):
         self.simulate("./ordinary temporary", 0, flags="--nodes 2 --no-record")
 
-    def test_the_printed_command_names_its_versions(self):
+    def test_the_printed_command_names_its_edition(self):
         result = json.loads(self.simulate("./ordinary abort", 1, flags="--edition 8 --no-shrink --json"))
         replay = result["replay"].split(" ", 1)[1]
-        self.assertIn(f" --edition 8 --scheduling-rules {RULES} ", replay)
+        self.assertIn(" --edition 8 ", replay)
         self.orrery(replay, 1)
-        self.orrery(f"try {SHORT.removesuffix('--verbose')} --sim -- ./ordinary abort", 1, rf"--edition \d+ --scheduling-rules {RULES} ")
-        for flag, version in ("--scheduling-rules", RULES - 1), ("--scheduling-rules", 99), ("--edition", 99):
-            self.simulate("./ordinary threads", 2, f"{flag} must be 'latest' or", flags=f"{flag} {version}")
+        self.orrery(f"try {SHORT.removesuffix('--verbose')} --sim -- ./ordinary abort", 1, r"--edition \d+ ")
+        self.simulate("./ordinary threads", 2, "--edition must be 'latest' or", flags="--edition 99")
 
     def test_a_wrapper_keeps_the_programs_name(self):
         os.symlink("ordinary", "link")

@@ -79,6 +79,11 @@ class RustStarter(unittest.TestCase):
         for flags in "--seeds 1", "--headless":
             done = self.orrery(1, f"try echo --nodes 1 --for 1s {flags} --verbose --no-record -- {command}")
             self.assertIn('[Ok("node"), Ok("used")]', done.stdout + done.stderr)
+        prefixed = command.replace("cargo run", "env RUNNER=given cargo run")
+        for name in variables:
+            del self.environment[name]
+        done = self.orrery(1, f"try echo --nodes 1 --for 1s --seeds 1 --no-shrink --verbose --no-record -- {prefixed}")
+        self.assertIn('[Ok("node"), Ok("given")]', done.stdout + done.stderr)
 
     def test_cargo_run_works_in_any_folder_and_without_ptrace(self):
         folder = self.folder / "-week=3 'a\""

@@ -38,20 +38,36 @@ for line in sys.stdin:
 """
 
 
+def count_stored_bytes():
+    return int(Path("/proc/self/io").read_text().split("write_bytes:")[1].split()[0])
+
+
 class Case(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.prefix = []
         self.shared = str(self.folder / "shared")
         (self.folder / "tmp").mkdir()
         self.environment = os.environ | {"XDG_STATE_HOME": str(self.folder), "XDG_RUNTIME_DIR": str(self.folder),
                                          "TMPDIR": str(self.folder / "tmp"), "PYTHONDONTWRITEBYTECODE": ""}
 
     def expect(self, code, pattern, line, *program):
-        done = subprocess.run([ORRERY, *line.split(), "--", *program], cwd=self.folder, env=self.environment, text=True, timeout=280,
+        done = subprocess.run([*self.prefix, ORRERY, *line.split(), "--", *program], cwd=self.folder, env=self.environment, text=True, timeout=280,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         self.assertEqual(done.returncode, code, f"{line} {program[-2:]}\n{done.stdout}")
         self.assertRegex(" ".join(done.stdout.split()), pattern or ".")
         return done.stdout
+
+    def forbid(self, call):
+        self.prefix = [self.folder / "restricted"]
+        subprocess.run(["cc", f"-DFORBIDDEN=SYS_{call}", HERE / "restricted.c", "-o", *self.prefix], check=True)
+
+    def make_snap(self):
+        """Returns a command that starts Python through the helper that every snap uses."""
+        for name, command in ("snap-confine", '"$@"'), ("python", f'{self.folder}/snap-confine {sys.executable} "$@"'):
+            (self.folder / name).write_text(f"#!/bin/sh\nexec {command}\n")
+            (self.folder / name).chmod(0o700)
+        return ["./python", *PYTHON[1:]]
 
     def check_power(self, *program):
         self.expect(1, "undid any unsynced changes", f"{POWER} {SIMULATED}", *program, "never")
@@ -86,6 +102,36 @@ class Simulated(Case):
         self.expect(3, "had unsynced writes when the power failed", f"{POWER} {SIMULATED}", *PYTHON, "never", f"{self.shared}-NODE")
         self.assertEqual(os.listdir(self.folder / "tmp"), [])
 
+    def test_power_undoes_every_kind_of_change(self):
+        self.expect(0, "", f"{POWER.replace('500ms --for 3s --rate 30', '200ms --for 3s --rate 20')} {SIMULATED}", sys.executable, HERE / "scrambler.py")
+
+    def test_sqlite_needs_extra_syncs(self):
+        self.expect(1, "synchronous=EXTRA", f"{POWER} {SIMULATED} --rate 10", *PYTHON, "sqlite-default")
+
+    def test_only_overwritten_data_is_copied_and_only_power_needs_the_copy(self):
+        self.prefix = ["sh", "-c", 'trap "" XFSZ; ulimit -S -f 20000; exec "$@"', "sh"]
+        self.expect(0, "", f"{POWER} {SIMULATED}", *PYTHON, "large")
+        self.expect(0, "", f"{CALM} {SIMULATED}", *PYTHON, "large-rewrite")
+        self.expect(3, "could not keep a copy", f"{POWER} {SIMULATED}", *PYTHON, "large-rewrite")
+
+    def test_a_reused_inode_is_a_new_file(self):
+        self.forbid("statx")  # The C library then reports no birth times.
+        self.expect(0, "", f"{CALM} {SIMULATED}", *PYTHON, "sqlite-wal")
+
+    def test_unwatched_files_are_inconclusive_if_they_matter(self):
+        self.forbid("seccomp")
+        self.expect(3, "cannot undo.*without seccomp", f"{POWER} {SIMULATED}", *PYTHON, "never")
+        self.expect(0, "", f"{POWER} {SIMULATED} --nodes 2", *PYTHON, "nothing")
+        self.expect(0, "", f"{CALM} {SIMULATED}", *PYTHON, "never")
+        self.assertIn("absent   Checks for shared", subprocess.check_output([*self.prefix, ORRERY, "doctor"], text=True))
+        before = count_stored_bytes()
+        (self.folder / "probe").write_text("x")
+        if count_stored_bytes() > before:  # Linux does not count writes to tmpfs.
+            self.expect(3, "outside its working directory", f"{CALM} {SIMULATED}", *PYTHON, "never", self.shared)
+
+    def test_a_snap_runs_unwatched(self):
+        self.expect(3, "installed as a snap", f"{POWER} {SIMULATED}", *self.make_snap(), "never")
+
     def test_a_replay_loses_the_same_writes(self):
         self.expect(1, "", f"{POWER} {SIMULATED}", *PYTHON, "rename-only-file")
         self.expect(0, "match the recording", "debug --no-debugger", *PYTHON, "rename-only-file")
@@ -93,12 +139,15 @@ class Simulated(Case):
 
     def test_python_nodes_share_nothing(self):
         self.check_sharing(*PYTHON)
+        (self.folder / "tmp/.cache").mkdir()
         for mode, path, pattern in (("never", "../counter", "read the shared file"), ("sqlite", f"{self.shared}.db", "read the shared file"),
-                                    ("mmap", f"{self.shared}.map", "read the shared file"), ("names", f"{self.shared}.d", "listed the shared")):
+                                    ("mmap", f"{self.shared}.map", "read the shared file"), ("names", f"{self.shared}.logs", "listed the shared"),
+                                    ("lock", "../log.lock", "competed for"), ("never", "../.cache/counter.pyc", "read the shared file")):
             self.expect(1, pattern, f"{CALM} {SIMULATED}", *PYTHON, mode, path)
 
     def test_logs_and_libraries_may_be_shared(self):
         os.mkdir(self.shared)
+        self.expect(0, "", f"{CALM} {SIMULATED}", *PYTHON, "rotate", self.shared)
         Path(self.shared, "library.py").write_text("value = 1\n")
         self.expect(0, "", f"{CALM} {SIMULATED}", *PYTHON, "logs", self.shared)
         self.assertRegex(Path(self.shared, "all.txt").read_text(), "(?s)n1 got.*n2 got")
@@ -147,6 +196,11 @@ class Real(Case):
         line = f"{POWER} {REAL}".replace("500ms --for 3s", "2s --for 8s")  # A restart takes real time.
         self.expect(1, "undid any unsynced changes", line, *PYTHON, "never")
         self.expect(0, "", line, *PYTHON, "fsync")
+
+    def test_limits_of_the_watcher_are_inconclusive(self):
+        self.expect(3, "SA_RESTART", f"{CALM} {REAL}", *PYTHON, "interrupted")
+        line = f"{POWER} {REAL}".replace("500ms --for 3s", "2s --for 8s")
+        self.expect(3, "installed as a snap", line, *self.make_snap(), "never")
 
     def test_channels(self):
         for mode, path, pattern in ("never", "../counter", "read the shared file"), ("socket", self.shared, "used a socket to reach"):

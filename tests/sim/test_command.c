@@ -344,6 +344,14 @@ static void running_out_of_memory_is_inconclusive(void **state)
     assert_int_equal(system(line), 0);
 }
 
+#define TIMED(process, f, value, from, to)                                                         \
+    "{:process " process " :type :invoke :f :" f " :value " value " :time " from "}\n"             \
+    "{:process " process " :type :ok :f :" f " :value " value " :time " to "}\n"
+/* A write of 2 is logged after a read that it preceded. */
+#define LOGGED_LATE(first_read, second_read)                                                       \
+    (TIMED("0", "write", "1", "10", "20") TIMED("1", "read", first_read, "50", "60")               \
+         TIMED("0", "write", "2", "30", "40") TIMED("1", "read", second_read, "70", "80"))
+
 static void histories_of_others_are_judged(void **state)
 {
     static const struct {
@@ -363,6 +371,15 @@ static void histories_of_others_are_judged(void **state)
          "failed"},
         {"cut.edn", "{:type :ok :value [[:r 1 5]]}\n{:type :ok :value [[:w 1", "", 3,
          "the missing part could explain"},
+        {"late.edn", LOGGED_LATE("1", "2"), "", 3, "passes in the order of its lines, but fails"},
+        {"late.edn", NULL, " --consistency sequential", 0, "checked in both orders"},
+        {"late.edn", LOGGED_LATE("2", "2"), "", 3, "fails in the order of its lines, but passes"},
+        {"late.edn", LOGGED_LATE("1", "1"), "", 1, "failed       history linearizable"},
+        {"log.edn",
+         TIMED("0", "send", "[[:send 1 [0 5]]]", "10", "20")
+             TIMED("1", "poll", "[[:poll {1 [[0 5] [1 6]]}]]", "50", "60")
+                 TIMED("0", "send", "[[:send 1 [1 6]]]", "30", "40"),
+         "", 3, "fails in the order of its lines, but passes"},
         {"bank.txt", "0 :invoke :read nil\n0 :ok :read {0 7, 1 -2}", "", 3,
          "a balance is negative on line 2"},
         {"bank.txt", NULL, " --no-overdraft", 1, "negative balance for account 1"},

@@ -361,6 +361,40 @@ static void overlapping_faults_are_kept_apart(void **state)
     }
 }
 
+static void a_later_fault_does_not_change_an_outcome(void **state)
+{
+    static const char *const cases[][5] = {
+        {"raft", "kill leader", "kill leader", "kill leader"},
+        {"raft", "pause leader", "isolate leader", "kill leader"},
+        {"raft", "kill n1,n2", "kill n3", "restart n1,n2"},
+        {"quorum", "kill n2", "kill n3", "restart n2"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct scene s;
+        begin(&s, (struct cluster_instance){.protocol = cases[i][0]}, 0,
+              (struct session_options){.seed = 1, .watchable = true});
+        run(&s, 4000);
+        assert_true(act(&s, cases[i][1]));
+        run(&s, 6000);
+        const uint32_t first = s.view.incidents->focus;
+        const Orrery__Incident__State outcome = focus_of(s.view.incidents)->state;
+        bool has_blocked = false;
+        for (const char *const *command = cases[i] + 2; *command; command++) {
+            assert_true(act(&s, *command));
+            run(&s, 6000);
+            for (size_t k = 0; k < s.view.incidents->n_incidents; k++) {
+                const Orrery__Incident *x = s.view.incidents->incidents[k];
+                has_blocked |= x->state == ORRERY__INCIDENT__STATE__BLOCKED;
+                assert_true(x->id != first || x->state == outcome);
+            }
+        }
+        assert_true(has_blocked);
+        end_run(&s);
+        view_free(&s.view);
+    }
+}
+
 static void a_bug_is_not_blamed_on_a_harmless_fault(void **state)
 {
     static const char *const bug = "short-timeout";
@@ -416,6 +450,7 @@ int main(void)
         cmocka_unit_test(a_consumer_crash_leaves_out_the_producers),
         cmocka_unit_test(a_broker_is_marked_offline_before_its_partitions_move),
         cmocka_unit_test(overlapping_faults_are_kept_apart),
+        cmocka_unit_test(a_later_fault_does_not_change_an_outcome),
         cmocka_unit_test(a_bug_is_not_blamed_on_a_harmless_fault),
     };
     struct lab lab = {0};

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 /* Raise this with each release, so that ORRERY_REWRITE=1 cannot change that release's hashes. */
-enum { LAST_RELEASED_EDITION = 10 };
+enum { LAST_RELEASED_EDITION = 11 };
 enum { TWICE = 4 };
 
 static struct outcome run(const char *protocol, uint64_t seed, const char *recording)

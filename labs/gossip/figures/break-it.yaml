@@ -1,6 +1,7 @@
 editable:
   span_ms: 2700
   latest_ms: 1500
+  outage_ms: 300 # Two longer outages in a row would outlast the suspicion, so the attack would break every rule.
   offers: [move, restart, crash, pause, cut, isolate, lose, delay, map]
   rules:
     - say: If a ping gets no ack, the sender ___.

@@ -2,7 +2,7 @@ editable:
   span_ms: 2000
   latest_ms: 1100
   # A follower waits three seconds before it repeats a lost Fetch request. The run is therefore long, and needs fewer
-  # heartbeats to stay within the limit on messages.
+  # heartbeats to stay within the limit on events.
   settle_ms: 6100
   settings: [alive_ms=120]
   requests:

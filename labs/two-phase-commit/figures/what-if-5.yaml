@@ -6,7 +6,8 @@ editable:
     - {node: 1, name: the coordinator, label: Coordinator}
     - {node: 3, name: "Joe's bank", label: "Joe's bank"}
     - {node: 2, name: "Sam's bank", label: "Sam's bank"}
-  settings: ["accounts=Amy:100 Eve:100 Joe:100 Sam:100"]
+  # The coordinator's messages leave one at a time, so four banks need longer timeouts than two.
+  settings: ["accounts=Amy:100 Eve:100 Joe:100 Sam:100", prepare_timeout_ms=400, vote_timeout_ms=450]
   lead_in: [{at_ms: -700, do: do n1 ask GET Amy}, {at_ms: -700, do: do n4 ask GET Amy}]
   span_ms: 1800
   latest_ms: 1500

@@ -92,7 +92,7 @@ static const char *parse_options(struct quorum *node, struct client_request *req
         struct dvv context;
         int64_t v = 0;
         if (!reads && resp_word_is(args[i], "context")) {
-            if (!context_parse(request->key, args[i + 1], &context, out))
+            if (!context_parse(node->edition, request->key, args[i + 1], &context, out))
                 return "invalid context for this key: get one with SIBLINGS";
             memory_drop(node->memory, &request->context);
             request->has_context = true;

@@ -193,7 +193,8 @@ uint64_t versions_hash(struct bytes packed);
 struct dvv versions_merge(const struct dvv *a, const struct dvv *b, struct out *out);
 bool versions_have_live_value(const struct dvv *dvv);
 struct bytes context_format(struct bytes key, const struct dvv *dvv, struct out *out);
-bool context_parse(struct bytes key, struct bytes text, struct dvv *into, struct out *out);
+bool context_parse(uint32_t edition, struct bytes key, struct bytes text, struct dvv *into,
+                   struct out *out);
 uint64_t current_actor_id(const struct quorum *node);
 
 /* Implemented in client_api.c. */

@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "base/crc32c.h"
 #include "base/hash.h"
+#include "core/old_bugs.h"
 #include "machine/context_tag.h"
 
 #include <inttypes.h>
@@ -174,7 +175,8 @@ static bool parse_context_entry(char **at, struct dvv_entry *into)
 
 /* Parses a client's context string, where "0" is the empty context. Returns false if it is
  * malformed or belongs to another key. */
-bool context_parse(struct bytes key, struct bytes text, struct dvv *into, struct out *out)
+bool context_parse(uint32_t edition, struct bytes key, struct bytes text, struct dvv *into,
+                   struct out *out)
 {
     *into = (struct dvv){NULL, 0};
     if (bytes_equal(text, bytes_str("0")))
@@ -185,10 +187,9 @@ bool context_parse(struct bytes key, struct bytes text, struct dvv *into, struct
     memcpy(copy, text.base, text.len);
     copy[text.len] = '\0';
     size_t len = text.len - CONTEXT_TAG_SIZE;
-    /* Also accept a checksum that ignores the key, because clients may still hold contexts from
-     * older versions of Orrery. */
-    bool legacy = copy[len] == '~' && strtoul(copy + len + 1, NULL, 16) == crc32c(0, copy, len);
-    if (!legacy && !context_verify_and_strip_tag(key, &text))
+    const bool is_keyless = replays_bug(edition, BUG_ACCEPTS_KEYLESS_CONTEXT) && copy[len] == '~' &&
+                            strtoul(copy + len + 1, NULL, 16) == crc32c(0, copy, len);
+    if (!is_keyless && !context_verify_and_strip_tag(key, &text))
         return false;
     copy[len] = '\0';
     struct dvv_entry *all = allocate_array(out, len / 5 + 1, sizeof *all);

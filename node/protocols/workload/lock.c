@@ -6,6 +6,7 @@ enum { LONG_HOLD_EVERY = 10 };
 
 struct lock_clients {
     uint64_t grants;
+    struct rpc first_unlock; /* Its delay is a setting. */
 };
 
 static const struct rpc lock = {.type = "lock"};
@@ -34,6 +35,12 @@ static const struct rpc *unlock_request_if_acquired(struct clients *c, struct wo
     (void)fields;
     if (rpc != &lock || type != WORKLOAD__TYPE__OK)
         return NULL;
+    if (s->grants == 0 && c->settings.first_hold_ms) {
+        s->grants++;
+        s->first_unlock = unlock;
+        s->first_unlock.delay_ms = c->settings.first_hold_ms;
+        return &s->first_unlock;
+    }
     bool long_hold = s->grants++ % LONG_HOLD_EVERY == 0;
     return long_hold && c->settings.long_holds ? &late_unlock : &unlock;
 }

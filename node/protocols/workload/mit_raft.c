@@ -4,6 +4,8 @@
  * request starts the schedules and asks whether they have ended. */
 #include "clients.h"
 
+#include "core/old_bugs.h"
+
 enum { FIRST_COMMAND = 101, AGREEMENT_MS = 10000, POLL_MS = 250 };
 
 static bool is_boolean(const struct json *value)
@@ -35,6 +37,9 @@ static const struct rpc *setup_request(struct clients *c, struct buf *fields)
     buf_printf(fields, ",\"delays_channels\":true");
     if (c->settings.lab_staging == WORKLOAD__LAB_STAGING__WITH_CRASHES)
         buf_printf(fields, ",\"crashes\":true");
+    if (c->settings.lab_staging != WORKLOAD__LAB_STAGING__UNSTAGED &&
+        !replays_bug(c->edition, BUG_INFORMED_VOTER_ALWAYS_CRASHES))
+        buf_printf(fields, ",\"informed_voter\":true");
     return &configure;
 }
 

@@ -32,7 +32,7 @@ const struct opt grade_opts[] = {
      "The problem set to grade (default: every replayable exercise and built-in program that "
      "appears in the files, each worth one point)"},
     {"--accept-other-names", OPT_FLAG, &given.accept_other_names, NULL,
-     "Also count work that was done without a name, or under a name that is not a classmate's"},
+     "Also count work that was done under any name that is not a classmate's"},
     {"--programs", OPT_TEXT, &given.programs, "FOLDER",
      "Save the programs that were written in the browser as FOLDER/STUDENT/NAME.js"},
     {"--results", OPT_TEXT, &given.results, "FOLDER",
@@ -243,7 +243,9 @@ static int grade_class(struct grades *g, const char *const *paths, size_t n)
     if (g->set->n_items == 0)
         add_attempted_puzzles(g);
     grade_check_names(g);
+    grade_read_assigned(g);
     grade_all(g);
+    grade_free_assigned(g);
     bool done = write_results(g, book);
     gradebook_free(book);
     return done ? EXIT_DONE : EXIT_RUN_FAILED;

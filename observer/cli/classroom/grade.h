@@ -5,10 +5,22 @@
 #include "cli/classroom/class_list.h"
 #include "cli/labs/problem_set.h"
 #include "course/assignment.h"
+#include "guide.pb-c.h"
+
+enum { GRADE_REASON_MAX = 500 };
+
+/* What the labs say about an item that assigns completions. It is read once for the whole class. */
+struct assigned_item {
+    Orrery__Checklist *completions;
+    Orrery__PlayedFigure *figure; /* That of a challenge. */
+    bool is_left_out;             /* The lab no longer has the item. */
+};
 
 struct grades {
     const struct labs *labs;
     Orrery__ProblemSet *set;
+    struct assigned_item *assigned; /* One for each of the set's items. */
+    struct sound_rules *sound_rules;
     const char *site; /* The URL at which replay links open. */
     struct download download;
     struct download results; /* The files of --results. */
@@ -30,15 +42,10 @@ struct grades {
 Orrery__Notebook *grade_merge_notebooks(const struct submission *s);
 /* Finds damaged files, duplicate submissions, and notebooks that have another student's name. */
 void grade_check_names(struct grades *g);
-/* Returns whether work that was done under `name` counts for the submission. */
-bool grade_accepts_name(struct grades *g, const struct submission *s, const char *name);
-/* Returns whether a prediction or a program counts for the submission. An entry without an owner is
- * attributed to the student named in the notebook. */
-static inline bool grade_accepts_entry(struct grades *g, const struct submission *s,
-                                       const Orrery__NotebookEntry *entry)
-{
-    return grade_accepts_name(g, s, *entry->owner ? entry->owner : s->student);
-}
+/* Returns whether an entry of the merged notebook counts for the submission. An entry without an
+ * owner is attributed to the student named in the notebook. */
+bool grade_accepts_entry(struct grades *g, const struct submission *s,
+                         const Orrery__Notebook *notebook, const Orrery__NotebookEntry *entry);
 
 /* The functions below are defined in grade_row.c. */
 /* Grades a submission and stores the results in `s->row`. This replays every task that the student
@@ -69,7 +76,19 @@ void grade_program(struct grades *g, const struct submission *s, const Orrery__N
 /* Writes the programs in the notebooks to FOLDER/STUDENT/NAME.py or .js. Prints any error. */
 bool grade_extract_programs(struct grades *g, const char *folder);
 
-/* The function below is defined in grade_puzzles.c. */
+/* The functions below are defined in grade_challenges.c. */
+struct sound_rules *sound_rules_new(void);
+void sound_rules_free(struct sound_rules *sound);
+/* Reads the figure of the challenge LAB/FIGURE/NAME. */
+Orrery__PlayedFigure *grade_read_figure(const char *name);
+/* Returns whether the attempt's plan solves the set's item `index`, and otherwise sets `reason`. */
+bool grade_replay_challenge(struct grades *g, Orrery__GradeRow *row, size_t index,
+                            const Orrery__TaskAttempt *attempt, char reason[GRADE_REASON_MAX]);
+
+/* The functions below are defined in grade_puzzles.c. */
+/* Sets `assigned` and `sound_rules`, which the grading processes inherit. */
+void grade_read_assigned(struct grades *g);
+void grade_free_assigned(struct grades *g);
 void grade_puzzles(struct grades *g, const struct submission *s, const Orrery__Notebook *notebook,
                    size_t index);
 

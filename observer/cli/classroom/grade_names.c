@@ -128,13 +128,17 @@ void grade_check_names(struct grades *g)
     free(confirmed);
 }
 
-bool grade_accepts_name(struct grades *g, const struct submission *s, const char *name)
+bool grade_accepts_entry(struct grades *g, const struct submission *s,
+                         const Orrery__Notebook *notebook, const Orrery__NotebookEntry *entry)
 {
-    if (student_same(name, s->student))
+    const char *name = entry_owner(entry);
+    if (student_owns(s->student, entry))
         return !s->foreign;
     /* A name that a classmate also has could be on the classmate's work, so by default it does not
      * count. */
     size_t self = (size_t)(s - g->students.all);
     size_t owner = class_find(&g->everyone, name, g->accept_other_names ? self : CLASS_NONE);
-    return owner == self || (g->accept_other_names && owner == CLASS_NONE && !s->foreign);
+    if (owner != CLASS_NONE)
+        return owner == self;
+    return !s->foreign && (g->accept_other_names || student_has_done(notebook, s->student, entry));
 }

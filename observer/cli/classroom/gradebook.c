@@ -130,7 +130,7 @@ static bool parse_gradebook(struct gradebook *b, struct bytes file)
     if (parsed)
         gradebook_index_students(b);
     buf_free(&text);
-    return parsed;
+    return parsed && gradebook_check_maximum(b);
 }
 
 struct gradebook *gradebook_read(const struct gradebook_options *options)

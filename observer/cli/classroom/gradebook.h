@@ -53,6 +53,8 @@ void gradebook_match(struct gradebook *book, struct grades *g);
 /* The functions below are defined in gradebook_column.c. */
 /* Prints the candidates and returns false if no column is clearly the right one. */
 bool gradebook_choose_column(struct gradebook *b);
+/* Prints an error and returns false if the column has a maximum that is not clearly a number. */
+bool gradebook_check_maximum(const struct gradebook *b);
 /* Prints the gradebook with the totals filled in, and appends what changed to `summary`. */
 void gradebook_fill_and_print(struct gradebook *book, const struct grades *g, struct buf *summary);
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { TEXT_MAX = 600 };
+enum { TEXT_MAX = 600, NUMBER_MAX = 40, PLAUSIBLE_THOUSANDS_MAX = 10 };
 
 static void set_cell(struct gradebook *b, size_t row, const char *text)
 {
@@ -20,11 +20,15 @@ static void set_cell(struct gradebook *b, size_t row, const char *text)
     b->rows[row].all[b->column] = must_copy(text);
 }
 
-/* Reads a number with a decimal point or comma. Returns NAN for other text. */
+/* Reads a number with a decimal point or comma. If it has both, the first one separates thousands.
+ * Returns NAN for other text. */
 static double read_number(const char *cell)
 {
     char text[40], *end;
     (void)snprintf(text, sizeof text, "%.39s", cell);
+    char *first_mark = strpbrk(text, ".,");
+    if (strchr(text, '.') && strchr(text, ','))
+        memmove(first_mark, first_mark + 1, strlen(first_mark));
     char *comma = strchr(text, ',');
     if (comma)
         *comma = '.';
@@ -197,7 +201,8 @@ static char find_decimal_mark(const struct gradebook *b)
     for (size_t row = 1; row < b->n; row++)
         for (int i = 0; i < 2; i++) {
             const char *cell = gradebook_cell(b, row, i ? b->maximum_column : b->column),
-                       *mark = strpbrk(cell, ".,");
+                       *point = strrchr(cell, '.'), *comma = strrchr(cell, ',');
+            const char *mark = !point || (comma && comma > point) ? comma : point;
             if (mark && !isnan(read_number(cell)))
                 return *mark;
         }
@@ -214,10 +219,62 @@ static void set_points(struct gradebook *b, size_t row, double points, char deci
     set_cell(b, row, text);
 }
 
+/* Stores the highest grade that the row can have, or "" if the gradebook does not say. */
+static void find_maximum(const struct gradebook *b, size_t row, char text[NUMBER_MAX])
+{
+    static const char in_heading[] = "[Total Pts: ";
+    const char *total = strstr(gradebook_cell(b, 0, b->column), in_heading);
+    const char *cell = total             ? total + strlen(in_heading)
+                       : b->possible_row ? gradebook_cell(b, b->possible_row, b->column)
+                                         : gradebook_cell(b, row, b->maximum_column);
+    cell += strspn(cell, " ");
+    const size_t length = total ? strspn(cell, DIGITS ".,") : strlen(cell);
+    (void)snprintf(text, NUMBER_MAX, "%.*s", (int)length, cell);
+}
+
+static double stated_maximum(const struct gradebook *b, size_t row)
+{
+    char text[NUMBER_MAX];
+    find_maximum(b, row, text);
+    return read_number(text);
+}
+
+/* "1,000" and "1.000" are each a thousand in some languages, and one in others. A maximum such as
+ * "100.000" is clear, because nobody assigns that many points. */
+static bool could_be_thousands(const char *text)
+{
+    const char *mark = text + strspn(text, DIGITS);
+    return (*mark == '.' || *mark == ',') && strspn(mark + 1, DIGITS) == 3 && !mark[4] &&
+           *text != '0' && read_number(text) <= PLAUSIBLE_THOUSANDS_MAX;
+}
+
+bool gradebook_check_maximum(const struct gradebook *b)
+{
+    for (size_t row = 1; row < b->n; row++) {
+        char text[NUMBER_MAX];
+        find_maximum(b, row, text);
+        if (*text && (!isfinite(read_number(text)) || could_be_thousands(text))) {
+            cli_fail(0,
+                     "the maximum grade in %s is '%s', so the grades cannot be scaled to it; "
+                     "replace it with a plain number, such as 100 or 1000",
+                     cli_clean(b->options.path), cli_clean(text));
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A maximum of 0 marks extra credit, which has no scale. */
+static bool needs_scaling(double maximum, double possible)
+{
+    return maximum > 0 && possible > 0 && fabs(maximum - possible) >= 0.001;
+}
+
 void gradebook_fill_and_print(struct gradebook *book, const struct grades *g, struct buf *summary)
 {
     size_t entered = 0, replaced = 0;
     char decimal_mark = find_decimal_mark(book);
+    const double possible = grade_max_points(g->set);
     for (size_t i = 0; i < g->students.n; i++) {
         const struct submission *s = &g->students.all[i];
         size_t row = book->matches[i].entry;
@@ -231,6 +288,9 @@ void gradebook_fill_and_print(struct gradebook *book, const struct grades *g, st
             continue;
         }
         entered++;
+        const double maximum = stated_maximum(book, row);
+        if (needs_scaling(maximum, possible))
+            points = round(100 * points / possible * maximum) / 100;
         if (has_value(old, points))
             continue;
         if (had_value)
@@ -239,16 +299,13 @@ void gradebook_fill_and_print(struct gradebook *book, const struct grades *g, st
         replaced += had_value;
         set_points(book, row, points, decimal_mark);
     }
-    double possible = grade_max_points(g->set);
-    const char *stated = book->possible_row ? gradebook_cell(book, book->possible_row, book->column)
-                                            : gradebook_cell(book, 1, book->maximum_column);
-    if (!*stated && book->possible_row)
+    if (book->possible_row && !*gradebook_cell(book, book->possible_row, book->column))
         set_points(book, book->possible_row, possible, decimal_mark);
-    else if (*stated && !has_value(stated, possible))
-        buf_printf(summary,
-                   "The gradebook's maximum is %s, but the problem set has %.10g points. The "
-                   "grades were not scaled.\n",
-                   cli_clean(stated), possible);
+    if (needs_scaling(stated_maximum(book, 1), possible))
+        buf_printf(
+            summary,
+            "The grades were scaled from %.10g points to the gradebook's maximum of %.10g.\n",
+            possible, stated_maximum(book, 1));
     gradebook_print(book);
     buf_printf(summary,
                "Entered %zu of %zu submissions in the column '%s', replacing %zu earlier grade%s. "

@@ -15,6 +15,8 @@
 /* The layout of a record, from node/store/record.h. */
 enum { LENGTH_AT = 4, LSN_AT = 8, TYPE_AT = 20, HEADER_BYTES = 21, SAMPLE_BYTES = 64 << 10 };
 enum { PAXOS_ROLES_RECORD = 4 };
+/* The fields of the records of `quorum` and `twopc`. */
+enum { VERSIONS = 2, HINT_OWNER = 3, ACCOUNTS = 4, ACCOUNT_KEY = 1 };
 
 /* The logs that identify each protocol. Several share the name "log", and four have no logs. */
 static const struct {
@@ -31,7 +33,12 @@ static const struct {
 enum { FORMATS = sizeof formats / sizeof formats[0] };
 
 struct node_files {
-    bool exists, has_logs, has_data;
+    bool exists, has_logs, has_data, has_second_raft;
+    bool is_replica; /* In `quorum`, it has more than hints for other nodes. */
+};
+
+struct account {
+    uint32_t node, key_sum;
 };
 
 struct scan {
@@ -43,6 +50,8 @@ struct scan {
     bool has_data, has_wanted;
     bool could_be_wanted; /* Some log has a name that `wanted` uses. */
     bool has_second_raft; /* Raft runs beside the protocol. */
+    bool has_snapshot;
+    struct buf accounts; /* Each struct account that the sampled records of `twopc` mention. */
 };
 
 static bool has_field(struct bytes message, uint32_t number, enum wire_type type)
@@ -89,7 +98,8 @@ static void note_writer(struct scan *s, const char *protocol)
 static void identify(struct scan *s, const char *name, struct bytes start)
 {
     bool common_name = starts_with(name, "1-log.");
-    s->has_second_raft |= starts_with(name, "2-vote.");
+    if (starts_with(name, "2-vote."))
+        s->has_second_raft = s->nodes[s->node].has_second_raft = true;
     for (size_t i = 0; i < FORMATS; i++) {
         if (!starts_with(name, formats[i].log))
             continue;
@@ -100,6 +110,38 @@ static void identify(struct scan *s, const char *name, struct bytes start)
     if (common_name && start.len > 0 && get_u32(start.base + LENGTH_AT) <= start.len - HEADER_BYTES)
         note_writer(s, writer_of(start.base[TYPE_AT], bytes_of(start.base + HEADER_BYTES,
                                                                get_u32(start.base + LENGTH_AT))));
+}
+
+static void note_accounts(struct scan *s, struct bytes record)
+{
+    struct wire_field field;
+    for (const uint8_t *at = record.base, *end = wire_end(record);
+         at < end && (at = wire_next(at, end, &field));) {
+        if (field.number != ACCOUNTS || field.type != WIRE_BYTES)
+            continue;
+        struct bytes key = wire_bytes(field.bytes, ACCOUNT_KEY);
+        struct account account = {.node = s->node};
+        for (size_t i = 0; i < key.len; i++)
+            account.key_sum += key.base[i];
+        buf_append(&s->accounts, bytes_of(&account, sizeof account));
+    }
+}
+
+/* Notes where the records at the start of a log have put the data. */
+static void note_placement(struct scan *s, struct bytes log)
+{
+    while (log.len >= HEADER_BYTES && get_u64(log.base + LSN_AT) != 0) {
+        size_t length = get_u32(log.base + LENGTH_AT);
+        if (length > log.len - HEADER_BYTES) { /* It continues beyond the sample. */
+            s->nodes[s->node].is_replica = true;
+            return;
+        }
+        struct bytes record = bytes_of(log.base + HEADER_BYTES, length);
+        s->nodes[s->node].is_replica |=
+            has_field(record, VERSIONS, WIRE_BYTES) && !wire_number(record, HINT_OWNER);
+        note_accounts(s, record);
+        log = bytes_of(record.base + length, log.len - HEADER_BYTES - length);
+    }
 }
 
 static void scan_file(void *ctx, const char *name)
@@ -118,6 +160,11 @@ static void scan_file(void *ctx, const char *name)
     if (has_record || !readable) {
         s->has_data = s->nodes[s->node].has_data = true;
         identify(s, name, has_record ? buf_bytes(&start) : bytes_of(NULL, 0));
+    }
+    if (starts_with(name, "1-log.")) {
+        s->has_snapshot |= !readable;
+        s->nodes[s->node].is_replica |= !readable;
+        note_placement(s, buf_bytes(&start));
     }
     buf_free(&start);
 }
@@ -162,12 +209,24 @@ static const char *choose_protocol(const struct scan *s)
     return s->other ? s->other : s->could_be_wanted ? s->wanted : "another protocol";
 }
 
-struct disk_contents disk_contents_read(const char *path, const char *wanted,
-                                        struct stored_cluster *into)
+static struct scan scan_folder(const char *path, const char *wanted)
 {
     struct scan s = {.path = path, .wanted = wanted};
     s.nodes = must_alloc(UINT16_MAX + 1, sizeof *s.nodes);
     (void)folder_each(path, scan_node, &s);
+    return s;
+}
+
+static void scan_free(struct scan *s)
+{
+    free(s->nodes);
+    buf_free(&s->accounts);
+}
+
+struct disk_contents disk_contents_read(const char *path, const char *wanted,
+                                        struct stored_cluster *into)
+{
+    struct scan s = scan_folder(path, wanted);
     const char *protocol = choose_protocol(&s);
     const struct subject *subject = subject_find(protocol);
     bool has_clients = subject && subject->clients;
@@ -180,6 +239,130 @@ struct disk_contents disk_contents_read(const char *path, const char *wanted,
             stored_cluster_add(into, node, "");
     if (s.has_data && strcmp(protocol, "twopc") == 0)
         strings_add(&into->settings, s.has_second_raft ? "keeper=raft" : "keeper=own-log");
-    free(s.nodes);
+    scan_free(&s);
     return (struct disk_contents){s.has_data, s.other != NULL};
+}
+
+/* --- the settings that place the data --- */
+
+/* Returns the value of "KEY=", or NULL if it is unknown. */
+static const char *value_of(const struct stored_cluster *c, const char *key)
+{
+    for (size_t i = 0; i < c->settings.n; i++)
+        if (starts_with(c->settings.all[i], key))
+            return c->settings.all[i] + strlen(key);
+    return NULL;
+}
+
+static void assume(struct stored_cluster *c, const char *key, const char *value)
+{
+    char setting[64];
+    (void)snprintf(setting, sizeof setting, "%s%s", key, value);
+    if (!value_of(c, key))
+        strings_add(&c->settings, setting);
+}
+
+/* Counts how often a list such as "n1,n2,n4" names the node. Node 0 stands for any node. */
+static uint32_t count_in_list(const char *list, uint32_t node)
+{
+    uint32_t count = 0;
+    for (char *end; list && (list = strpbrk(list, DIGITS)); list = end)
+        count += strtoul(list, &end, 10) == node || node == 0;
+    return count;
+}
+
+/* The data must be on the replicas that the settings select, and on a majority of them. It may be
+ * elsewhere too if the user has named the replicas, because they can change during a run. */
+static bool fits_replicas(const struct scan *s, const struct stored_cluster *c)
+{
+    const char *given = value_of(c, "n="), *list = value_of(c, "replicas=");
+    uint32_t n = given ? (uint32_t)strtoul(given, NULL, 10) : 3, inside = 0, outside = 0;
+    bool listed = n > 0 && count_in_list(list, 0) == n;
+    for (uint32_t node = 1; node <= s->last_node; node++) {
+        bool selected = (listed ? count_in_list(list, node) > 0 : node <= n) ||
+                        count_in_list(value_of(c, "former="), node) > 0;
+        inside += s->nodes[node].is_replica && selected;
+        outside += s->nodes[node].is_replica && !selected;
+    }
+    if (inside + outside == 0 || listed)
+        return inside > 0 || outside == 0;
+    return outside == 0 && (given || 2 * inside > (n < s->last_node ? n : s->last_node));
+}
+
+static bool infer_replicas(const struct scan *s, struct stored_cluster *c, struct buf *request)
+{
+    if (fits_replicas(s, c)) {
+        assume(c, "n=", "3");
+        assume(c, "replicas=", "");
+        assume(c, "former=", "");
+        return true;
+    }
+    struct buf list = {0};
+    uint32_t n = 0;
+    for (uint32_t node = 1; node <= s->last_node; node++)
+        if (s->nodes[node].is_replica)
+            buf_printf(&list, "%sn%u", n++ ? "," : "", node);
+    buf_printf(request, "'--set n=%u --set replicas=%.*s', which names the nodes that hold data", n,
+               (int)list.len, (const char *)list.base);
+    buf_free(&list);
+    return false;
+}
+
+/* `twopc` assigns an account by the sum of its key's bytes, starting at the node `first`. */
+static bool fits_banks(const struct scan *s, uint32_t founders, uint32_t first)
+{
+    const uint32_t banks = founders + 1 - first;
+    for (size_t at = 0; at < s->accounts.len; at += sizeof(struct account)) {
+        struct account a;
+        memcpy(&a, s->accounts.base + at, sizeof a);
+        if (a.node != first + ((banks - 1) * 'a' + a.key_sum) % banks)
+            return false;
+    }
+    return s->accounts.len > 0 || !s->has_snapshot;
+}
+
+static bool infer_standalone(const struct scan *s, struct stored_cluster *c, struct buf *request)
+{
+    if (c->founders < 2 || fits_banks(s, c->founders, 2))
+        assume(c, "standalone=", "false");
+    else if (fits_banks(s, c->founders, 1))
+        assume(c, "standalone=", "true");
+    buf_printf(request, "'--set standalone=false'");
+    return value_of(c, "standalone=") != NULL;
+}
+
+/* As in count_founders(), a node that has never voted must not count toward a majority. */
+static void infer_voters(const struct scan *s, struct stored_cluster *c)
+{
+    uint32_t voters = 0;
+    char value[16];
+    for (uint32_t node = 1; node <= c->founders && node <= s->last_node; node++)
+        voters = s->nodes[node].has_second_raft ? node : voters;
+    (void)snprintf(value, sizeof value, "%u", voters < c->founders ? voters : 0);
+    if (s->has_second_raft)
+        assume(c, "raft.founders=", value);
+}
+
+bool disk_contents_infer_layout(const char *path, struct stored_cluster *c, char *why,
+                                size_t why_size)
+{
+    struct scan s = scan_folder(path, c->protocol);
+    struct buf request = {0};
+    bool known = true;
+    if (strcmp(c->protocol, "quorum") == 0 &&
+        !(value_of(c, "n=") && value_of(c, "replicas=") && value_of(c, "former=")))
+        known = infer_replicas(&s, c, &request);
+    else if (strcmp(c->protocol, "twopc") == 0)
+        known = infer_standalone(&s, c, &request);
+    if (strcmp(c->protocol, "twopc") == 0 || strcmp(c->protocol, "kafka") == 0)
+        infer_voters(&s, c);
+    if (!known)
+        (void)snprintf(why, why_size,
+                       "%.200s comes from an older release, which did not record its settings, and "
+                       "the wrong ones would hide its data; add the settings that it was used "
+                       "with, such as %.*s",
+                       path, (int)request.len, (const char *)request.base);
+    buf_free(&request);
+    scan_free(&s);
+    return known;
 }

@@ -266,6 +266,8 @@ bool disk_folder_open(struct disk_folder *f, const char *path, struct cluster_in
         stored_cluster_free(&f->stored);
     (void)snprintf(f->stored.protocol, sizeof f->stored.protocol, "%s", wanted->protocol);
     take_layout(&f->stored.settings, wanted->protocol, wanted->settings, wanted->n_settings);
+    if (has_data && !disk_contents_infer_layout(path, &f->stored, why, why_size))
+        return false;
     complete_settings(f, wanted, has_data);
     return true;
 }

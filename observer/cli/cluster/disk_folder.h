@@ -55,5 +55,9 @@ struct disk_contents {
  * several protocols, `wanted` is preferred. */
 struct disk_contents disk_contents_read(const char *path, const char *wanted,
                                         struct stored_cluster *into);
+/* Adds the settings that place the data and that `c` lacks. Returns false and a sentence that asks
+ * for them if the files leave them in doubt. */
+bool disk_contents_infer_layout(const char *path, struct stored_cluster *c, char *why,
+                                size_t why_size);
 
 #endif

@@ -1,4 +1,4 @@
-/* status, runs, end: questions to a run. */
+/* `orrery status` and `orrery runs` describe the active runs. */
 #include "cli/common/cli.h"
 #include "cli/common/client.h"
 
@@ -37,22 +37,7 @@ const struct opt status_opts[] = {
     RUN_OPT,
     JSON_OPT,
     {NULL, 0, NULL, NULL, NULL}};
-const struct opt end_opts[] = {RUN_OPT, {NULL, 0, NULL, NULL, NULL}};
 const struct opt runs_opts[] = {JSON_OPT, {NULL, 0, NULL, NULL, NULL}};
-
-/* The answer to a question, or NULL after it was said what went wrong. */
-static Orrery__Tell *answer(struct client *client, Orrery__Ask *ask)
-{
-    Orrery__Tell *tell = client_ask(client, ask) ? client_hear(client) : NULL;
-    if (!tell) {
-        cli_fail(0, "the run %s ended before it answered", client->run);
-    } else if (tell->kind_case == ORRERY__TELL__KIND_REFUSED) {
-        cli_fail(0, "%s", tell->refused->sentence);
-        orrery__tell__free_unpacked(tell, NULL);
-        tell = NULL;
-    }
-    return tell;
-}
 
 static void json_texts(const char *name, char **texts, size_t n)
 {
@@ -132,7 +117,7 @@ static void status_json(const Orrery__Status *s, const Orrery__Incidents *now)
     }
     printf("],\"recording\":");
     text_json_print(s->recording);
-    printf(",\"trouble\":");
+    printf(",\"recorded\":%s,\"trouble\":", s->recorded ? "true" : "false");
     text_json_print(s->trouble);
     if (now)
         print_condition_json(now);
@@ -230,18 +215,30 @@ static bool group_has_voters(const Orrery__Status *s, const char *group)
     return false;
 }
 
-static void status_text(const Orrery__Status *s)
+static void print_heading(const Orrery__Status *s)
 {
-    char name[16];
     struct buf time = {0};
     duration_print((double)s->now_ns, &time);
     buf_append(&time, bytes_of("", 1));
     size_t nodes = run_program_nodes(s->run) ? run_program_nodes(s->run) : s->n_nodes;
-    wrap_printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events", s->run->name,
-                s->run->protocol, nodes, nodes == 1 ? "" : "s",
-                s->run->simulated ? " in the simulator" : "", (const char *)time.base, s->pace,
-                (unsigned long long)s->newest);
+    const char *plural = nodes == 1 ? "" : "s",
+               *place = s->run->simulated ? " in the simulator" : "";
+    if (s->recorded)
+        wrap_printf("%s: a recording of %s on %zu node%s%s, %s long, %llu events. The nodes are "
+                    "shown as they were at its end.",
+                    s->run->name, s->run->protocol, nodes, plural, place, (const char *)time.base,
+                    (unsigned long long)s->newest);
+    else
+        wrap_printf("%s: %s on %zu node%s%s, running for %s at pace %.10g, %llu events",
+                    s->run->name, s->run->protocol, nodes, plural, place, (const char *)time.base,
+                    s->pace, (unsigned long long)s->newest);
     buf_free(&time);
+}
+
+static void status_text(const Orrery__Status *s)
+{
+    char name[16];
+    print_heading(s);
     printf("\n%-6s %-9s %7s%s  %-13s  %s\n", "node", "state", "pid",
            given.all ? " incarnation" : "", "role", "details");
     for (size_t i = 0; i < s->n_nodes; i++)
@@ -281,29 +278,40 @@ static int begin(const struct cli_command *c, const struct opt *opts, int argc, 
     return EXIT_DONE;
 }
 
-/* Finding the condition means reading the run's events, which a script that polls should not pay
- * for. */
-static void print_status(struct client *client, const Orrery__Status *status)
+/* Finding the condition means reading and checking the run's events, which a script that polls
+ * should not pay for. */
+static Orrery__Tell *ask_condition(struct client *client)
 {
     Orrery__IncidentsAsk question = ORRERY__INCIDENTS_ASK__INIT;
     Orrery__Ask ask = ORRERY__ASK__INIT;
     question.condition_only = true;
     ask.kind_case = ORRERY__ASK__KIND_INCIDENTS;
     ask.incidents = &question;
-    Orrery__Tell *reply =
-        (given.all || !given.json) && client_ask(client, &ask) ? client_hear(client) : NULL;
-    const Orrery__Incidents *now =
-        reply && reply->kind_case == ORRERY__TELL__KIND_INCIDENTS ? reply->incidents : NULL;
-    if (given.json) {
-        status_json(status, now);
-    } else {
+    return (given.all || !given.json) && client_ask(client, &ask) ? client_hear(client) : NULL;
+}
+
+/* The condition is requested first, so that the status says how far checking has come after it.
+ * Returns false if the run has ended. */
+static bool print_status(struct client *client)
+{
+    Orrery__Tell *condition = ask_condition(client);
+    Orrery__Tell *reply = client_ask_status(client) ? client_hear(client) : NULL;
+    const Orrery__Incidents *now = condition && condition->kind_case == ORRERY__TELL__KIND_INCIDENTS
+                                       ? condition->incidents
+                                       : NULL;
+    bool answered = reply && reply->kind_case == ORRERY__TELL__KIND_STATUS;
+    if (answered && given.json) {
+        status_json(reply->status, now);
+    } else if (answered) {
         if (given.watch) /* A terminal is cleared, and a file gets an empty line. */
             printf(isatty(STDOUT_FILENO) ? "\033[H\033[J" : "\n");
         if (now)
             print_condition(now);
-        status_text(status);
+        status_text(reply->status);
     }
+    orrery__tell__free_unpacked(condition, NULL);
     orrery__tell__free_unpacked(reply, NULL);
+    return answered;
 }
 
 /* Prints the status again and again, until the run closes its socket or nobody reads any more. */
@@ -313,12 +321,7 @@ static void watch_status(struct client *client)
     struct pollfd hangup = {.fd = client->fd, .events = POLLIN};
     while (cli_flush()) {
         (void)poll(&hangup, 1, INTERVAL_MS);
-        Orrery__Tell *reply = client_ask_status(client) ? client_hear(client) : NULL;
-        bool running = reply && reply->kind_case == ORRERY__TELL__KIND_STATUS;
-        if (running)
-            print_status(client, reply->status);
-        orrery__tell__free_unpacked(reply, NULL);
-        if (running)
+        if (print_status(client))
             continue;
         if (!given.json)
             printf("\nThe run %s has ended.\n", client->run);
@@ -333,42 +336,10 @@ int status_main(const struct cli_command *c, int argc, char **argv)
     int code = begin(c, status_opts, argc, argv, 0, &words, &client);
     if (code != EXIT_DONE)
         return code;
-    Orrery__StatusAsk status = ORRERY__STATUS_ASK__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    ask.kind_case = ORRERY__ASK__KIND_STATUS;
-    ask.status = &status;
-    Orrery__Tell *tell = answer(&client, &ask);
-    if (tell && tell->kind_case == ORRERY__TELL__KIND_STATUS)
-        print_status(&client, tell->status);
-    if (tell && given.watch)
+    if (!print_status(&client))
+        code = cli_fail(EXIT_RUN_FAILED, "the run %s ended before it answered", client.run);
+    else if (given.watch)
         watch_status(&client);
-    code = tell ? EXIT_DONE : EXIT_RUN_FAILED;
-    if (tell)
-        orrery__tell__free_unpacked(tell, NULL);
-    client_close(&client);
-    return code;
-}
-
-int end_main(const struct cli_command *c, int argc, char **argv)
-{
-    struct client client;
-    struct opt_words words;
-    int code = begin(c, end_opts, argc, argv, 0, &words, &client);
-    if (code != EXIT_DONE)
-        return code;
-    Orrery__End end = ORRERY__END__INIT;
-    Orrery__Ask ask = ORRERY__ASK__INIT;
-    ask.kind_case = ORRERY__ASK__KIND_END;
-    ask.end = &end;
-    Orrery__Tell *tell = answer(&client, &ask);
-    code = tell ? EXIT_DONE : EXIT_RUN_FAILED;
-    if (tell)
-        orrery__tell__free_unpacked(tell, NULL);
-    /* Over when it hangs up: its nodes are gone then. */
-    while ((tell = client_hear(&client)))
-        orrery__tell__free_unpacked(tell, NULL);
-    if (code == EXIT_DONE)
-        printf("Ended the run %s.\n", client.run);
     client_close(&client);
     return code;
 }
@@ -384,12 +355,14 @@ static void print_run(const char *name)
         const Orrery__Status *s = tell->status;
         if (given.json)
             printf("{\"run\":\"%s\",\"protocol\":\"%s\",\"nodes\":%zu,\"simulated\":%s,"
-                   "\"now_ns\":%llu}\n",
+                   "\"recorded\":%s,\"now_ns\":%llu}\n",
                    name, s->run->protocol, s->n_nodes, s->run->simulated ? "true" : "false",
-                   (unsigned long long)s->now_ns);
+                   s->recorded ? "true" : "false", (unsigned long long)s->now_ns);
         else
-            printf("%-20s %s on %zu node%s%s\n", name, s->run->protocol, s->n_nodes,
-                   s->n_nodes == 1 ? "" : "s", s->run->simulated ? " in the simulator" : "");
+            printf("%-20s %s%s on %zu node%s%s%s\n", name, s->recorded ? "a recording of " : "",
+                   s->run->protocol, s->n_nodes, s->n_nodes == 1 ? "" : "s",
+                   s->run->simulated ? " in the simulator" : "",
+                   s->recorded ? ", open for viewing" : "");
     }
     if (tell)
         orrery__tell__free_unpacked(tell, NULL);

@@ -323,15 +323,25 @@ static void length_over(uv_timer_t *timer)
     session_end(b->session);
 }
 
+static bool differ_only_in_numbers(const char *a, const char *b)
+{
+    for (;; a++, b++) {
+        a += strspn(a, DIGITS);
+        b += strspn(b, DIGITS);
+        if (*a != *b || !*a)
+            return *a == *b;
+    }
+}
+
 static void print_new_notice(uv_timer_t *timer)
 {
     struct sandbox *b = timer->data;
     warn_about_piped_input(b);
     const char *notice = b->up && !b->drawn ? limits_notice(b->session) : NULL;
-    if (!notice || strcmp(notice, b->notice) == 0)
-        return;
-    snprintf(b->notice, sizeof b->notice, "%s", notice);
-    cli_fail(0, "%s", notice);
+    /* Live checking reports its progress in the numbers, which would fill the terminal. */
+    if (notice && !differ_only_in_numbers(notice, b->notice))
+        cli_fail(0, "%s", notice);
+    snprintf(b->notice, sizeof b->notice, "%s", notice ? notice : "");
 }
 
 static void listen_for_the_end(struct sandbox *b)

@@ -123,17 +123,17 @@ static int compare_by_item(const void *one, const void *other, void *ctx)
 }
 
 /* `item` has the attempts at one item, and `indexes` says where the whole notebook has them. */
-static void mark_item_summaries(const Orrery__Notebook *item, const size_t *indexes,
-                                const char *student, bool *is_summary)
+static void mark_item_summaries(const Orrery__Notebook *book, const Orrery__Notebook *item,
+                                const size_t *indexes, const char *student, bool *is_summary)
 {
     const Orrery__NotebookEntry *result = NULL, *design = NULL, *completion = NULL;
     const char *owner = NULL;
     for (size_t i = 0; i < item->n_attempts; i++) {
         const Orrery__NotebookEntry *e = item->attempts[i];
         if (is_programming_result(e) && !(result && result->attempt->passed) &&
-            student_owns(student, e))
+            student_has_done(book, student, e))
             result = e;
-        if (design_is_work_on(e, e->lab) && student_owns(student, e))
+        if (design_is_work_on(e, e->lab) && student_has_done(book, student, e))
             design = e;
     }
     for (size_t i = 0; i < item->n_attempts; i++) {
@@ -163,7 +163,7 @@ static bool *find_summaries(Orrery__Notebook *book)
         for (; end < n && strcmp(item_key(book->attempts[indexes[end]]), key) == 0; end++)
             item.attempts[end - first] = book->attempts[indexes[end]];
         item.n_attempts = end - first;
-        mark_item_summaries(&item, indexes + first, student, is_summary);
+        mark_item_summaries(book, &item, indexes + first, student, is_summary);
     }
     free(item.attempts);
     free(indexes);
@@ -310,6 +310,17 @@ static int export_notebook(Orrery__Notebook *book, const char *recordings)
                                     "one with --recording ('orrery recordings' lists them)");
 }
 
+static void report_other_student(const char *path, const Orrery__Notebook *file)
+{
+    Orrery__Notebook *own = notebook_read(path);
+    if (*student_of(file) && !student_is_known_as(own, student_of(file)))
+        cli_fail(0,
+                 "this file has the work of %s, but you are still working as %s. To change your "
+                 "name, run 'orrery notebook --student NAME'.",
+                 cli_clean(student_of(file)), cli_clean(student_of(own)));
+    orrery__notebook__free_unpacked(own, NULL);
+}
+
 static int merge_notebook_file(const char *path)
 {
     char why[600];
@@ -328,6 +339,8 @@ static int merge_notebook_file(const char *path)
     else
         printf("Added %zu of %zu %s to your notebook\n", added, count_entries(other),
                other->n_attempts ? "entries" : "predictions");
+    if (code == EXIT_DONE)
+        report_other_student(path, other);
     if (code == EXIT_DONE && other->damaged)
         cli_fail(0, "part of %s is damaged, so some work may be missing; save the file again",
                  given.add);

@@ -3,8 +3,21 @@
 #include "cli/programs/routes/route.h"
 #include "cli/programs/routes/wrapper.h"
 #include "cluster/wrap.h"
+#include "sim/program/program_process.h"
 
 #include <stdio.h>
+
+static void print_file_watching(void)
+{
+    static const char checks[] = "Checks for shared and unsynced files";
+    const char *obstacle = program_process_watch_obstacle();
+    if (obstacle)
+        wrap_printf("%-8s %s: Orrery skips them, because %s. A test that depends on them is "
+                    "inconclusive.\n",
+                    "absent", checks, obstacle);
+    else
+        printf("%-8s %s\n", "ok", checks);
+}
 
 int doctor_main(const struct cli_command *c, int argc, char **argv)
 {
@@ -27,5 +40,6 @@ int doctor_main(const struct cli_command *c, int argc, char **argv)
         wrap_printf("%-8s %s: They need ptrace(), which this machine forbids. Give the path of the "
                     "executable instead.\n",
                     "absent", wrappers);
+    print_file_watching();
     return EXIT_DONE;
 }

@@ -9,6 +9,7 @@
 #include "course/results.h"
 #include "sim/program/program_pipes.h"
 #include "storage/notebook.h"
+#include "storage/student.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -69,13 +70,23 @@ static void put_next_assignment(const struct assignment *passed, struct buf *int
     buf_free(&errors);
 }
 
+/* Classmates may share a notebook, so the student must see whose result this has become. */
+static void put_where_recorded(struct buf *into)
+{
+    Orrery__Notebook *notebook = notebook_read(cli_notebook_path());
+    buf_printf(into, " The result is in your notebook, which '%s notebook' shows.",
+               cli_invocation());
+    if (*student_of(notebook))
+        buf_printf(into, " It counts for the student %s.", cli_clean(student_of(notebook)));
+    orrery__notebook__free_unpacked(notebook, NULL);
+}
+
 static void print_pass(const struct try_plan *plan, const struct try_options *last, bool recorded)
 {
     struct buf text = {0};
     buf_printf(&text, "\nYour program passes %s.", last->assignment->name);
     if (recorded)
-        buf_printf(&text, " The result is in your notebook, which '%s notebook' shows.",
-                   cli_invocation());
+        put_where_recorded(&text);
     if (last == &plan->tests[plan->n - 1])
         put_next_assignment(last->assignment, &text);
     wrap_write(stdout, buf_bytes(&text));

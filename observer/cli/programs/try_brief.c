@@ -14,10 +14,14 @@
 /* Four of the screen's 24 rows go to the heading, two closing lines and the shell's prompt. */
 enum { COLUMNS = 80, ROWS = 20 };
 enum { LABEL_COLUMNS = 9, STEP_COLUMNS = 18, QUOTED_BYTES_MAX = 2 * COLUMNS - 4 };
-enum { PARAGRAPHS_MAX = 48, LINES_MAX = 64, QUOTE_LINES_MIN = 5, FRAME_LINES = 2 };
+enum { PARAGRAPHS_MAX = 48, LINES_MAX = 64, QUOTE_LINES_MIN = 5, STEPS_MIN = 3, FRAME_LINES = 2 };
 
-/* A report that is too long loses the kinds of paragraphs in this order. */
-enum kind { CONSEQUENCE, STEPS, EXPLANATION, WARNING, SOURCE, CAUSE };
+/* The sentence of every step that injects or repairs a fault begins like this. */
+static const char fault_opening[] = "The test ";
+
+/* A report that is too long loses the kinds of paragraphs in this order. FAULTS is shown only in
+ * place of STEPS. */
+enum kind { CONSEQUENCE, STEPS, FAULTS, EXPLANATION, WARNING, SOURCE, CAUSE };
 
 /* A sentence or several, and the indented lines that follow them. */
 struct paragraph {
@@ -93,14 +97,15 @@ static void split_into_paragraphs(struct brief *b, enum kind kind)
             add_line(p, line);
         } else if (b->n < PARAGRAPHS_MAX) {
             p = &b->paragraphs[b->n++];
-            *p = (struct paragraph){.kind = kind, .prose = line};
+            *p = (struct paragraph){.kind = kind, .prose = line, .hidden = kind == FAULTS};
         }
     }
 }
 
 static void collect(struct brief *b, const struct report *r, struct bytes source)
 {
-    static const enum kind order[] = {CAUSE, CONSEQUENCE, WARNING, EXPLANATION, STEPS, SOURCE};
+    static const enum kind order[] = {CAUSE, CONSEQUENCE, WARNING, EXPLANATION,
+                                      STEPS, FAULTS,      SOURCE};
     const struct report_property *failure = r->properties;
     for (const struct report_property *p = failure; p < failure + r->n_properties; p++)
         if (p->verdict == VERDICT_REFUTED || p->warning)
@@ -116,6 +121,10 @@ static void collect(struct brief *b, const struct report *r, struct bytes source
         buf_printf(&b->texts[STEPS], "%s  e%-6.0f%8s %s\n",
                    i ? "" : "These steps led to the failure:\n", account->steps[i]->event,
                    account->steps[i]->offset, account->steps[i]->sentence);
+    for (size_t i = 0; account && i < account->n_steps; i++)
+        if (line_starts_with(bytes_str(account->steps[i]->sentence), fault_opening))
+            buf_printf(&b->texts[FAULTS], "At %s, t%s\n", account->steps[i]->offset,
+                       account->steps[i]->sentence + 1);
     buf_append(&b->texts[SOURCE], source);
     for (size_t i = 0; i < sizeof order / sizeof *order; i++)
         split_into_paragraphs(b, order[i]);
@@ -227,6 +236,40 @@ static void shorten(struct brief *b, enum kind kind, size_t lines_min)
                 p->end--;
 }
 
+/* Removes the earliest step that is neither a fault nor the last one, if there is such a step. */
+static bool remove_ordinary_step(struct paragraph *p)
+{
+    size_t at = p->first;
+    while (at + 1 < p->end && line_contains(p->lines[at], fault_opening))
+        at++;
+    if (at + 1 == p->end)
+        return false;
+    memmove(&p->lines[p->first + 1], &p->lines[p->first], (at - p->first) * sizeof *p->lines);
+    p->first++;
+    return true;
+}
+
+/* The faults stay longest, because the explanation usually repeats only the other steps. */
+static void shorten_steps(struct brief *b)
+{
+    for (struct paragraph *p = b->paragraphs; p < b->paragraphs + b->n; p++)
+        while (p->kind == STEPS && p->end - p->first > STEPS_MIN && !fits(b))
+            if (!remove_ordinary_step(p))
+                break;
+    if (fits(b))
+        return;
+    for (struct paragraph *p = b->paragraphs; p < b->paragraphs + b->n; p++)
+        if (p->kind == STEPS || p->kind == FAULTS)
+            p->hidden = p->kind == STEPS;
+}
+
+/* Hides faults from the end, because a repair says less than the fault before it. */
+static void hide_faults(struct brief *b)
+{
+    for (size_t i = b->n; i-- > 0 && !fits(b);)
+        b->paragraphs[i].hidden |= b->paragraphs[i].kind == FAULTS;
+}
+
 /* Hides paragraphs from the start, because an explanation moves from the facts to the cause. It
  * spares the last `kept` ones, and with `spares_quotes` those that have indented lines. */
 static void hide(struct brief *b, enum kind kind, size_t kept, bool spares_quotes)
@@ -245,9 +288,9 @@ static void fit_to_screen(struct brief *b)
     hide(b, CONSEQUENCE, 0, false);
     shorten(b, SOURCE, 2 * (size_t)FRAME_LINES);
     b->compact = !fits(b);
-    shorten(b, STEPS, 3);
-    hide(b, STEPS, 0, false);
+    shorten_steps(b);
     shorten(b, SOURCE, FRAME_LINES);
+    hide_faults(b);
     shorten(b, EXPLANATION, QUOTE_LINES_MIN);
     hide(b, EXPLANATION, 2, true);
     shorten(b, EXPLANATION, 2);

@@ -11,7 +11,6 @@
 #include "base/roster.h"
 #include "check/checker.h"
 #include "cli/programs/latest_test.h"
-#include "cluster/native_launcher.h"
 #include "cluster/program.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -38,7 +37,6 @@ struct run {
     struct session *session;
     struct check *check;
     struct roster roster;
-    uint32_t scheduling_rules;
 
     struct try_faults faults;
     enum notice_kind phase;
@@ -333,7 +331,6 @@ static void finish_check_and_report(void *ctx)
     check_explain(r->check, session_timeline(r->session));
     const struct try_result result = {.run = session_name(r->session),
                                       .seed = session_seed(r->session),
-                                      .scheduling_rules = r->scheduling_rules,
                                       .recording = session_recording(r->session),
                                       .check = r->check,
                                       .timeline = session_timeline(r->session),
@@ -422,8 +419,6 @@ int try_run(const struct try_options *options, const struct try_client *client)
                     .check = check_new_for(groups.groups, TRY_GROUPS),
                     .roster = roster_parse(options->nodes, try_node_names(options)),
                     .code = -1};
-    if (options->simulated && program_file_is_native_launcher(program[0]))
-        r.scheduling_rules = SCHEDULING_RULES;
     check_at_the_end(r.check);
     if (client->history)
         check_stream_history(r.check, client->history, client->ctx);

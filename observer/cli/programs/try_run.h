@@ -11,8 +11,7 @@ struct session;
 struct try_result {
     const char *run; /* The name of the run. */
     uint64_t seed;
-    uint32_t scheduling_rules; /* 0 unless the program ran under the native launcher. */
-    const char *recording;     /* The path of the recording, or "" if there is none. */
+    const char *recording; /* The path of the recording, or "" if there is none. */
     const struct check *check;
     struct timeline *timeline;
     bool finished; /* The workload reached its end. */

@@ -530,7 +530,6 @@ int try_seeds_run(struct try_workers *workers, const struct try_options *options
     struct campaign c = {.options = *options, .workers = workers, .json = json};
     struct try_case result = {0};
     c.options.seed = options->seed ? options->seed : 1;
-    c.options.scheduling_rules = workers->scheduling_rules;
     mit_raft_stage_suspicions(&c.options);
     latest_test_remember("");
     if (!notes_would_spoil_json(options))

@@ -6,7 +6,6 @@
 #include "base/check.h"
 #include "base/now.h"
 #include "check/try_traits.h"
-#include "cluster/native_launcher.h"
 #include "cluster/program.h"
 #include "cluster/progress.h"
 #include "course/assignment.h"
@@ -119,8 +118,6 @@ bool try_workers_begin(struct try_workers *w, const struct try_options *o, char 
     w->argv = node_command_prepare(o->program, true, why, why_size);
     if (!w->argv)
         return false;
-    if (program_file_is_native_launcher(w->argv[0]))
-        w->scheduling_rules = SCHEDULING_RULES;
     w->programs = new_programs(w);
     w->processors = processors;
     w->jobs = jobs;

@@ -15,7 +15,6 @@ enum { TRY_JOBS_MAX = 64 };
  * its compiler costs as much as several seeds. */
 struct try_workers {
     char **argv;
-    uint32_t scheduling_rules;     /* 0 unless the program runs under the native launcher. */
     struct sim_programs *programs; /* The first worker's programs. */
     struct seed_queue *queue;      /* NULL until the other workers have started. */
     struct try_worker {

@@ -42,6 +42,7 @@ struct printer {
     struct printed printed[REMEMBERED];
     uint32_t last_id;
     double now_ns;
+    bool was_unchecked;
 };
 
 static bool record_line_and_check_if_new(const struct printed *before, struct printed *now,
@@ -133,6 +134,17 @@ static bool is_routine(const Orrery__Incident *x)
     return x->background && x->request && x->state != ORRERY__INCIDENT__STATE__HARMED;
 }
 
+/* A follower hears when checking falls behind and when it has caught up. */
+static void print_unchecked(struct printer *p, const Orrery__Incidents *update)
+{
+    bool unchecked = *update->unchecked;
+    if (unchecked && !p->was_unchecked)
+        wrap_printf("\nNote: %s.\n", update->unchecked);
+    else if (!unchecked && p->was_unchecked)
+        printf("\nLive checking has caught up.\n");
+    p->was_unchecked = unchecked;
+}
+
 static void print_update(struct printer *p, const Orrery__Incidents *update)
 {
     if (given.json) {
@@ -150,8 +162,10 @@ static void print_update(struct printer *p, const Orrery__Incidents *update)
         unlisted++;
         failed += x->state == ORRERY__INCIDENT__STATE__FAILED;
     }
-    if (given.follow)
+    if (given.follow) {
+        print_unchecked(p, update);
         return;
+    }
     if (update->n_incidents == 0)
         printf("This run has had no faults or client requests.\n");
     if (unlisted > 0)
@@ -162,6 +176,7 @@ static void print_update(struct printer *p, const Orrery__Incidents *update)
         printf("\nEarlier incidents that are no longer listed: %.0f.\n", update->discarded);
     for (size_t i = 0; i < update->n_outcomes; i++)
         wrap_printf("%s%s\n", i ? "" : "\n", update->outcomes[i]->sentence);
+    print_unchecked(p, update);
 }
 
 static int print_recorded_incidents(struct printer *p, const char *path)

@@ -42,7 +42,8 @@ struct entry_times {
     uint32_t previous_line, previous_client;
     /* The first line whose time goes back, or 0, and the client entry before it. */
     uint32_t backward_line, forward_line;
-    bool unsortable; /* A time is missing, or the file is not a concatenation of logs. */
+    bool interleaved; /* A time is missing, or the file is not a concatenation of logs. */
+    bool always_sort; /* Otherwise, only a concatenation of logs is sorted. */
 };
 
 struct history_reader {
@@ -100,8 +101,9 @@ bool parse_entry_key(struct history_reader *r, uint32_t value, uint32_t *key);
 /* Notes the time of the entry that history_add_entry() has just added. */
 void times_add_entry(struct history_reader *r, const struct history_entry *s, size_t offset,
                      bool is_new_process);
-/* Sorts r->times and returns true if the file consists of one client's log after another. */
-bool times_sort_if_concatenated(struct history_reader *r);
+/* Sorts r->times if they contradict the lines and `always_sort` allows it. Returns whether it did.
+ */
+bool times_sort(struct history_reader *r);
 void times_describe_order(const struct entry_times *t, bool sorted, struct history *h);
 
 bool is_client_entry(const struct history_reader *r, const struct history_entry *s);

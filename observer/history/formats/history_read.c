@@ -382,7 +382,7 @@ static bool read_in_time_order(struct history_reader *r, struct bytes text,
                                  .format = r->format,
                                  .requested_model = r->requested_model,
                                  .visit = history_add_entry,
-                                 .times.unsortable = true};
+                                 .times.interleaved = true};
     edn_init(&r->edn, text);
     bool read = true;
     for (size_t i = 0; read && i < times->n; i++) {
@@ -394,10 +394,11 @@ static bool read_in_time_order(struct history_reader *r, struct bytes text,
     return read;
 }
 
-bool history_read(struct history *h, struct bytes file, enum history_model *model, char *why,
-                  size_t why_size)
+static bool read_history(struct history *h, struct bytes file, bool by_times,
+                         enum history_model *model, char *why, size_t why_size)
 {
     struct history_reader r = {.history = h, .stride = 1, .why = why, .why_size = why_size};
+    r.times.always_sort = by_times;
     struct bytes mark = bytes_str(HISTORY_SHORTENED);
     struct buf plain = {0};
     struct bytes text;
@@ -413,7 +414,7 @@ bool history_read(struct history *h, struct bytes file, enum history_model *mode
     r.format = choose_format(&r, text, log, *model);
     r.requested_model = *model;
     r.visit = history_add_entry;
-    bool read = visit_entries(&r, text, log), sorted = read && times_sort_if_concatenated(&r);
+    bool read = visit_entries(&r, text, log), sorted = read && times_sort(&r);
     const struct entry_times times = r.times;
     if (sorted)
         read = read_in_time_order(&r, text, &times);
@@ -425,4 +426,16 @@ bool history_read(struct history *h, struct bytes file, enum history_model *mode
     free(r.last_completion);
     buf_free(&plain);
     return read;
+}
+
+bool history_read(struct history *h, struct bytes file, enum history_model *model, char *why,
+                  size_t why_size)
+{
+    return read_history(h, file, false, model, why, why_size);
+}
+
+bool history_read_by_times(struct history *h, struct bytes file, enum history_model model)
+{
+    char why[320];
+    return read_history(h, file, true, &model, why, sizeof why);
 }

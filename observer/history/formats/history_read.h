@@ -53,6 +53,9 @@ bool history_model_has(enum history_model m, enum history_model less); /* All of
  * expected, then the one that it is. False and a sentence. */
 bool history_read(struct history *h, struct bytes file, enum history_model *model, char *why,
                   size_t why_size);
+/* The other reading of a file whose history `has_two_orders`. Returns false if the entries form no
+ * history in the order of their times. */
+bool history_read_by_times(struct history *h, struct bytes file, enum history_model model);
 
 /* Sets the initial value of every register, given in EDN or as "unknown". Other models always start
  * empty. False if `value` is not one number, string, keyword or nil. */

@@ -50,7 +50,7 @@ void times_add_entry(struct history_reader *r, const struct history_entry *s, si
     const bool has_time = parse_time(r, s->time, &entry.time), is_client = is_client_entry(r, s);
     entry.time = has_time ? entry.time : t->previous;
     entry.completes = !edn_says(&r->edn, s->type, "invoke");
-    t->unsortable |= is_client && !has_time;
+    t->interleaved |= is_client && !has_time;
     if (is_client && has_time) {
         bool goes_back = t->previous_line && entry.time < t->previous;
         if (goes_back && !t->backward_line) {
@@ -58,13 +58,13 @@ void times_add_entry(struct history_reader *r, const struct history_entry *s, si
             t->forward_line = t->previous_line;
         }
         /* In concatenated logs, the client changes and time goes back only where a log begins. */
-        t->unsortable |= (goes_back || r->client != t->previous_client) && !is_new_process;
+        t->interleaved |= (goes_back || r->client != t->previous_client) && !is_new_process;
         t->previous_client = r->client;
         t->previous = entry.time;
         t->previous_line = r->line;
     }
     entry.process = is_client ? r->client : UINT32_MAX;
-    if (t->unsortable)
+    if (t->interleaved && !t->always_sort)
         return;
     if (t->n == t->capacity) {
         t->capacity = 2 * t->capacity + 64;
@@ -89,11 +89,11 @@ static bool rank_entries(struct entry_times *t, uint32_t processes)
 {
     const struct timed_entry **latest = must_alloc(processes + 1, sizeof(struct timed_entry *));
     bool ordered = true;
-    for (struct timed_entry *e = t->entries; ordered && e < t->entries + t->n; e++) {
+    for (struct timed_entry *e = t->entries; e < t->entries + t->n; e++) {
         if (e->process >= processes)
             continue;
         const struct timed_entry *before = latest[e->process];
-        ordered = !before || before->time <= e->time;
+        ordered &= !before || before->time <= e->time;
         e->rank = before && !(before->time < e->time) ? before->rank + 1 : e->completes;
         latest[e->process] = e;
     }
@@ -101,10 +101,13 @@ static bool rank_entries(struct entry_times *t, uint32_t processes)
     return ordered;
 }
 
-bool times_sort_if_concatenated(struct history_reader *r)
+bool times_sort(struct history_reader *r)
 {
     struct entry_times *t = &r->times;
-    if (!t->backward_line || t->unsortable || !rank_entries(t, r->n_open))
+    if (!t->backward_line)
+        return false;
+    const bool is_concatenation = rank_entries(t, r->n_open) && !t->interleaved;
+    if (!is_concatenation && !t->always_sort)
         return false;
     qsort(t->entries, t->n, sizeof *t->entries, compare_entries);
     return true;
@@ -114,12 +117,12 @@ void times_describe_order(const struct entry_times *t, bool sorted, struct histo
 {
     if (!t->backward_line)
         return;
+    h->has_two_orders = !sorted;
     (void)snprintf(h->order_note, sizeof h->order_note,
                    "the times contradict the order of the lines (line %u has an earlier time than "
                    "line %u), and %s",
                    t->backward_line, t->forward_line,
                    sorted ? "the file looks like concatenated client logs, so it was sorted by "
                             "time; this assumes that the clients' clocks agree"
-                          : "this verdict follows the lines; if the times are right, sort the file "
-                            "by time and check it again");
+                          : "the history was checked in both orders");
 }

@@ -36,7 +36,7 @@ const Orrery__NotebookEntry *results_best(const Orrery__Notebook *notebook, cons
     for (size_t i = 0; i < notebook->n_attempts && !(best && best->attempt->passed); i++)
         if (is_programming_result(notebook->attempts[i]) &&
             results_same_tests(notebook->attempts[i]->lab, id) &&
-            student_owns(student, notebook->attempts[i]))
+            student_has_done(notebook, student, notebook->attempts[i]))
             best = notebook->attempts[i];
     return best;
 }
@@ -69,7 +69,7 @@ bool results_failed_in(const Orrery__Notebook *notebook, const char *id, const c
         const Orrery__NotebookEntry *e = notebook->attempts[i];
         const char *failed = results_failed_scenario(e);
         if (lab_name_ok(failed) && comma_list_matches(scenarios, failed) &&
-            results_same_tests(e->lab, id) && student_owns(student, e) &&
+            results_same_tests(e->lab, id) && student_has_done(notebook, student, e) &&
             results_include_release(e, since))
             return true;
     }

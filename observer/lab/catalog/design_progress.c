@@ -93,7 +93,7 @@ struct design_progress design_progress_read(const Orrery__Notebook *notebook, co
     size_t n;
     struct design_action *actions = design_list_actions(notebook, task, &n);
     for (size_t i = 0; i < n; i++)
-        if (student_owns(student, actions[i].entry))
+        if (student_has_done(notebook, student, actions[i].entry))
             design_progress_add(&p, actions[i].entry->attempt);
     free(actions);
     return p;

@@ -167,6 +167,11 @@ static uint32_t clean_guide(struct bytes text, struct buf *into)
     for (size_t at = 0, n; at < text.len; at += n) {
         uint32_t point;
         bool valid;
+        n = saved_plain_length(text, at);
+        if (n > 0) {
+            buf_append(into, bytes_of(text.base + at, n));
+            continue;
+        }
         n = text_next(bytes_of(text.base + at, text.len - at), &point, &valid);
         const bool is_lone_cr = point == '\r' && (at + 1 == text.len || text.base[at + 1] != '\n');
         if (point == '\n' || is_lone_cr) {

@@ -92,11 +92,12 @@ void task_progress(const Orrery__Notebook *notebook, Orrery__TaskSummary *summar
         const Orrery__TaskAttempt *attempt = notebook->attempts[i]->attempt;
         if (strcmp(notebook->attempts[i]->lab, summary->name) != 0)
             continue;
-        if (attempt->passed && student_same(attempt->student, student))
+        const bool is_own = student_has_done(notebook, student, notebook->attempts[i]);
+        if (attempt->passed && is_own)
             summary->solved = true;
         else if (attempt->passed)
-            add_solver(summary, attempt->student);
-        if (attempt->hints > summary->hints && student_owns(student, notebook->attempts[i]))
+            add_solver(summary, entry_owner(notebook->attempts[i]));
+        if (attempt->hints > summary->hints && is_own)
             summary->hints = attempt->hints;
     }
 }
@@ -111,7 +112,7 @@ void task_learner_read(struct task_learner *into, const char *notebook_path, con
     for (size_t i = 0; i < notebook->n_attempts; i++) {
         const Orrery__TaskAttempt *attempt = notebook->attempts[i]->attempt;
         if (strcmp(notebook->attempts[i]->lab, task) != 0 ||
-            !student_owns(into->student, notebook->attempts[i]))
+            !student_has_done(notebook, into->student, notebook->attempts[i]))
             continue;
         into->hints = attempt->hints > into->hints ? attempt->hints : into->hints;
         if (variant_key(attempt->student) == variant_key(into->student))

@@ -177,10 +177,10 @@ static void hold(struct lab_engine *e)
 
 void lab_engine_tick(struct lab_engine *e, uint64_t wall_ns)
 {
-    bool counts = e->ticked && !e->paused && !e->review && wall_ns > e->wall_ns;
-    if (counts)
-        e->read_ns += wall_ns - e->wall_ns;
-    e->idle_ns = idle(e) && wall_ns > e->wall_ns ? e->idle_ns + wall_ns - e->wall_ns : 0;
+    const uint64_t elapsed_ns = wall_ns > e->wall_ns ? wall_ns - e->wall_ns : 0;
+    if (e->ticked && !e->paused && !e->review)
+        e->read_ns += elapsed_ns;
+    e->idle_ns = idle(e) ? e->idle_ns + elapsed_ns : 0;
     hold(e); /* Before the next deed. */
     e->wall_ns = wall_ns;
     e->ticked = true;

@@ -138,6 +138,10 @@ bool engine_is_hurried(const struct lab_engine *e); /* Nobody reads the current 
 bool engine_caption_was_read(const struct lab_engine *e);
 void engine_expect(struct lab_engine *e, struct expected_events *clues, Orrery__Clue *const *until,
                    size_t n);
+enum { REJECTION_MAX = 300 };
+/* Returns whether the event is a node's rejection of a command, and if so stores the reason. */
+bool engine_read_rejection(const struct lab_engine *e, const struct entry *entry,
+                           char why[REJECTION_MAX]);
 /* These two functions report a refused command or a timeout as a failure of `what`. */
 bool engine_run_commands(struct lab_engine *e, char *const *lines, size_t n, const char *what);
 bool engine_await(struct lab_engine *e, struct expected_events *clues, uint32_t within_ms,

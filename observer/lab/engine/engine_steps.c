@@ -1,7 +1,10 @@
 /* The steps of a walk. Each says whether it went on. */
 #include "lab/engine/engine_internal.h"
 
+#include "cluster/units.h"
 #include "lab/engine/shot.h"
+#include "registry/wording.h"
+#include "timeline/view/view.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -160,6 +163,44 @@ void engine_instead(struct lab_engine *e)
         engine_run_commands(e, beat->do_, beat->n_do_, beat->title);
 }
 
+bool engine_read_rejection(const struct lab_engine *e, const struct entry *entry,
+                           char why[REJECTION_MAX])
+{
+    struct timeline *t = e->options.timeline;
+    const struct schema_type *type = timeline_trace_type(t, entry);
+    const char *kind = type ? strrchr(schema_name(type), '.') : NULL;
+    struct buf text = {0};
+    const bool found =
+        kind && strcmp(kind, ".OrderRefused") == 0 && measure_text(t, entry, "why", &text);
+    if (found) {
+        const Orrery__Instance *instance = timeline_instance(t, entry);
+        text_clean(why, REJECTION_MAX,
+                   bytes_str(wording_display_term(instance ? instance->protocol : NULL,
+                                                  (const char *)text.base)));
+    }
+    buf_free(&text);
+    return found;
+}
+
+/* A node rejects a `do` command in an event, after the observer has accepted the command. */
+static void mention_rejection(const struct lab_engine *e, struct trouble *trouble)
+{
+    struct timeline *t = e->options.timeline;
+    struct entry entry;
+    char why[REJECTION_MAX];
+    for (uint64_t at = timeline_newest(t);
+         timeline_get(t, at, &entry) && entry.head.mono_ns >= e->began_ns; at--) {
+        if (!engine_read_rejection(e, &entry, why))
+            continue;
+        const size_t length = strlen(trouble->exact);
+        (void)snprintf(trouble->exact + length, sizeof trouble->exact - length,
+                       "; n%u rejected a command: %s", entry.node, why);
+        (void)snprintf(trouble->plain, sizeof trouble->plain,
+                       "A command was rejected: %.200s. Try again, or continue.", why);
+        return;
+    }
+}
+
 /* A step that waited in vain, and for what. */
 static void ran_out(struct lab_engine *e, const char *what, const struct expected_events *c)
 {
@@ -172,6 +213,7 @@ static void ran_out(struct lab_engine *e, const char *what, const struct expecte
         snprintf(t.exact, sizeof t.exact, "%s: timed out waiting for '%.200s'%s%.100s", what,
                  clue->event, *clue->unless ? " with no event in between that matches " : "",
                  clue->unless);
+    mention_rejection(e, &t);
     trip(e, &t);
 }
 

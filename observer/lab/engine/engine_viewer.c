@@ -99,6 +99,7 @@ static bool answer(struct lab_engine *e, const Orrery__Answer *a, char *why, siz
 
 bool lab_engine_do(struct lab_engine *e, const Orrery__LabDo *what, char *why, size_t why_size)
 {
+    e->idle_ns = 0;
     if (e->sandbox)
         return sandbox_request(e, what, why, why_size);
     switch (what->verb_case) {

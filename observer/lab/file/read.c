@@ -6,6 +6,7 @@
 #include "grading.pb-c.h"
 #include "guide.pb-c.h"
 #include "lab/file/saved_text.h"
+#include "lab/file/yaml_events.h"
 #include "storage/files.h"
 
 #include <errno.h>
@@ -16,12 +17,12 @@
 #include <string.h>
 #include <yaml.h>
 
-enum { NAMES_MAX = 40, SKIP_DEPTH_MAX = 64, PROBLEM_SET_ITEMS_MAX = 1000 };
+enum { NAMES_MAX = 40, PROBLEM_SET_ITEMS_MAX = 1000 };
 
 struct reading {
     struct lab_file *file;
-    struct bytes text;
-    yaml_parser_t parser;
+    const struct yaml_events *events;
+    size_t n_read;
     yaml_event_t event;                     /* The current one. */
     bool over;                              /* Nothing more can be read. */
     const ProtobufCMessageDescriptor *type; /* Of the document. */
@@ -109,21 +110,21 @@ static void came_from(struct reading *r, const void *what)
 /* YAML that cannot be read: told once, and nothing is read behind it. */
 static void broken(struct reading *r)
 {
-    struct saved_trouble t = saved_trouble(r->text, &r->parser);
-    r->event.start_mark = (yaml_mark_t){.line = t.line - 1, .column = t.column - 1};
-    fault(r, "%s", t.sentence);
+    const struct saved_trouble *t = &r->events->trouble;
+    r->event.start_mark = (yaml_mark_t){.line = t->line - 1, .column = t->column - 1};
+    fault(r, "%s", t->sentence);
     r->over = true;
 }
 
 static void next(struct reading *r)
 {
-    yaml_event_delete(&r->event);
+    r->event = (yaml_event_t){0};
     if (r->over)
         return;
-    if (!yaml_parser_parse(&r->parser, &r->event)) {
-        memset(&r->event, 0, sizeof r->event);
+    if (r->n_read < r->events->n)
+        r->event = r->events->all[r->n_read++];
+    else if (r->events->ending == YAML_BROKEN)
         broken(r);
-    }
 }
 
 static bool is(const struct reading *r, yaml_event_type_t type)
@@ -388,8 +389,10 @@ static void read_element(struct reading *r, const ProtobufCFieldDescriptor *fiel
                          void ***list)
 {
     void *element = NULL;
-    bool is_problem_set = field->descriptor == &orrery__problem_set_item__descriptor;
-    size_t limit = is_problem_set ? PROBLEM_SET_ITEMS_MAX : LAB_LIST_MAX;
+    size_t limit = field->descriptor == &orrery__problem_set_item__descriptor
+                       ? PROBLEM_SET_ITEMS_MAX
+                   : field->descriptor == &orrery__beat__descriptor ? LAB_STEPS_MAX
+                                                                    : LAB_LIST_MAX;
     if (*n == limit) {
         fault(r, "%s has too many elements: the limit is %zu", field->name, limit);
         skip(r);
@@ -498,48 +501,6 @@ static ProtobufCMessage *read_message(struct reading *r, const ProtobufCMessageD
     return m;
 }
 
-/* What libyaml would follow or call upon: nothing of it has a place in a lab. */
-static bool plain(struct reading *r, struct bytes text)
-{
-    yaml_parser_t parser;
-    yaml_event_t event;
-    bool fine = true, end = false;
-    uint32_t depth = 0;
-    CHECK(yaml_parser_initialize(&parser));
-    yaml_parser_set_input_string(&parser, text.base, text.len);
-    while (fine && !end && yaml_parser_parse(&parser, &event)) {
-        const yaml_char_t *anchor = NULL, *tag = NULL;
-        if (event.type == YAML_ALIAS_EVENT)
-            anchor = event.data.alias.anchor;
-        if (event.type == YAML_SCALAR_EVENT) {
-            anchor = event.data.scalar.anchor;
-            tag = event.data.scalar.tag;
-        } else if (event.type == YAML_SEQUENCE_START_EVENT) {
-            anchor = event.data.sequence_start.anchor;
-            tag = event.data.sequence_start.tag;
-        } else if (event.type == YAML_MAPPING_START_EVENT) {
-            anchor = event.data.mapping_start.anchor;
-            tag = event.data.mapping_start.tag;
-        }
-        fine = !anchor && !tag;
-        r->event.start_mark = event.start_mark;
-        depth += event.type == YAML_SEQUENCE_START_EVENT || event.type == YAML_MAPPING_START_EVENT;
-        depth -= event.type == YAML_SEQUENCE_END_EVENT || event.type == YAML_MAPPING_END_EVENT;
-        if (fine && depth > SKIP_DEPTH_MAX) {
-            fault(r, "lists and mappings are nested too deeply");
-            yaml_event_delete(&event);
-            break;
-        }
-        if (!fine)
-            fault(r, "labs do not support YAML anchors, aliases or tags: write the value out, and "
-                     "put text that begins with &, * or ! in quotes");
-        end = event.type == YAML_STREAM_END_EVENT;
-        yaml_event_delete(&event);
-    }
-    yaml_parser_delete(&parser);
-    return fine && depth <= SKIP_DEPTH_MAX;
-}
-
 static const char *name_document(const ProtobufCMessageDescriptor *type)
 {
     if (type == &orrery__figure_file__descriptor)
@@ -573,24 +534,17 @@ static void read_document(struct reading *r)
 void *lab_read_as(struct lab_file *f, const char *shown, struct bytes text,
                   const ProtobufCMessageDescriptor *type)
 {
-    struct buf plain_text = {0};
     *f = (struct lab_file){0};
     text_clean(f->shown, sizeof f->shown, bytes_str(shown));
-    if (text.len <= LAB_FILE_MAX)
-        saved_text_normalize(text, &plain_text);
-    buf_append(&plain_text, bytes_of("", 1));
-    struct reading r = {.file = f, .type = type, .text = {plain_text.base, plain_text.len - 1}};
     if (text.len > LAB_FILE_MAX) {
         lab_fault(f, NULL, "the file is too large: the limit is %d bytes", LAB_FILE_MAX);
-    } else if (plain(&r, r.text)) {
-        memset(&r.event, 0, sizeof r.event);
-        CHECK(yaml_parser_initialize(&r.parser));
-        yaml_parser_set_input_string(&r.parser, r.text.base, r.text.len);
-        read_document(&r);
-        yaml_event_delete(&r.event);
-        yaml_parser_delete(&r.parser);
+        return NULL;
     }
-    buf_free(&plain_text);
+    struct reading r = {.file = f, .type = type, .events = yaml_events_of(text)};
+    if (r.events->ending == YAML_REFUSED)
+        broken(&r);
+    else
+        read_document(&r);
     return r.document;
 }
 

@@ -15,7 +15,8 @@ enum {
     LAB_FILE_MAX = 256 << 10, /* Bytes. */
     LAB_TEXT_MAX = 2000,      /* Bytes of a text in it. */
     LAB_LIST_MAX = 64,        /* Elements of a list. */
-    LAB_FAULTS_MAX = 50,      /* Then no more are told. */
+    LAB_STEPS_MAX = 500,
+    LAB_FAULTS_MAX = 50, /* Then no more are told. */
 };
 
 struct lab_place {    /* Where something in the lab came from. */

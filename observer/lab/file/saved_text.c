@@ -17,12 +17,22 @@ static const struct look_alike spaces[] = {
 static const struct look_alike *find_typographic_character(const struct look_alike *table,
                                                            const void *at, size_t left)
 {
+    if (*(const uint8_t *)at < 0x80)
+        return NULL;
     for (; table->letter; table++) {
         size_t n = strlen(table->letter);
         if (n <= left && memcmp(at, table->letter, n) == 0)
             return table;
     }
     return NULL;
+}
+
+size_t saved_plain_length(struct bytes text, size_t from)
+{
+    size_t end = from;
+    while (end < text.len && text.base[end] >= ' ' && text.base[end] <= '~')
+        end++;
+    return end - from;
 }
 
 void saved_text_normalize(struct bytes file, struct buf *into)
@@ -32,9 +42,13 @@ void saved_text_normalize(struct bytes file, struct buf *into)
         file = buf_bytes(&converted);
     buf_reserve(into, file.len + 1);
     for (size_t at = 0; at < file.len;) {
-        bool ascii = file.base[at] < 0x80;
+        const size_t plain = saved_plain_length(file, at);
+        buf_append(into, bytes_of(file.base + at, plain));
+        at += plain;
+        if (at == file.len)
+            break;
         const struct look_alike *l =
-            ascii ? NULL : find_typographic_character(spaces, file.base + at, file.len - at);
+            find_typographic_character(spaces, file.base + at, file.len - at);
         /* Trailing spaces are removed, because they would change a folded YAML string. */
         while (strchr("\r\n", file.base[at]) && file.base[at] && into->len > 0 &&
                into->base[into->len - 1] == ' ')

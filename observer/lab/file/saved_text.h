@@ -8,6 +8,10 @@
 #include <stdbool.h>
 #include <yaml.h>
 
+/* Returns the length of the printable ASCII text that starts at `from`. It needs no changes, so it
+ * can be copied in one piece. */
+size_t saved_plain_length(struct bytes text, size_t from);
+
 /* Appends the file as UTF-8 with ordinary spaces. Invalid bytes are left for the parser to
  * report. */
 void saved_text_normalize(struct bytes file, struct buf *into);

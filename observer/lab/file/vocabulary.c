@@ -12,7 +12,7 @@ static void event(void *ctx, uint32_t node, uint32_t boot, struct bytes packed)
 {
     struct vocabulary *v = ctx;
     (void)node, (void)boot;
-    if (v->starts[v->n])
+    if (!v || v->starts[v->n])
         return;
     Orrery__Event *e = orrery__event__unpack(NULL, packed.len, packed.base);
     if (e && e->body_case == ORRERY__EVENT__BODY_START) {
@@ -51,27 +51,42 @@ static void done(void *ctx)
     (void)ctx;
 }
 
-bool vocabulary_learn(struct vocabulary *v, const struct cluster_group *group, char *why,
+/* Creates one node of the group. Unless `v` is NULL, the node runs until `v` has its start event.
+ */
+static bool try_group(struct vocabulary *v, const struct cluster_group *group, char *why,
                       size_t why_size)
 {
     static const struct cluster_sink sink = {event, outside, stream_end, watermark, changed};
     const struct cluster_load load = {.keys = 1};
     struct cluster_group one = *group;
     struct cluster_spec spec = {.groups = &one, .n_groups = 1, .seed = 1, .load = &load};
-    CHECK(v->n < CLUSTER_GROUPS_MAX);
     one.nodes = 1;
     one.peers = 0;
-    if (!v->schema)
-        v->schema = schema_new();
     struct cluster *c = cluster_sim_new(&spec, &sink, v, why, why_size);
     if (!c)
         return false;
     /* Only the start event is needed, and what follows can be expensive, such as training a model.
      */
-    for (uint64_t ns = 0; !v->starts[v->n] && ns <= moment_ns; ns += slice_ns)
+    for (uint64_t ns = 0; v && !v->starts[v->n] && ns <= moment_ns; ns += slice_ns)
         cluster_sim_run(c, ns);
     c->ops->end(c, done, NULL);
     c->ops->free(c);
+    return true;
+}
+
+bool vocabulary_accepts(const struct cluster_group *group, char *why, size_t why_size)
+{
+    return try_group(NULL, group, why, why_size);
+}
+
+bool vocabulary_learn(struct vocabulary *v, const struct cluster_group *group, char *why,
+                      size_t why_size)
+{
+    CHECK(v->n < CLUSTER_GROUPS_MAX);
+    if (!v->schema)
+        v->schema = schema_new();
+    if (!try_group(v, group, why, why_size))
+        return false;
     CHECK(v->starts[v->n]);
     v->n++;
     return true;

@@ -307,7 +307,8 @@ static void read_prose_line(struct splitter *s)
         if (starts_with(s->at, "]("))
             note_link(s, s->at + 2);
         const bool is_escape = *s->at == '\\' && ispunct((unsigned char)s->at[1]);
-        copy_to(s, *s->at == '`' ? skip_code_span(s->at) : s->at + 1 + is_escape);
+        const char *end = *s->at == '`' ? skip_code_span(s->at) : s->at + 1 + is_escape;
+        copy_to(s, end + strcspn(end, "<]\\`\n")); /* No other character starts anything. */
     }
     (ends_with_blank_line(&s->prose) ? skip_to : copy_to)(s, next_line(s->at));
 }

@@ -2,8 +2,6 @@
  * came from a node's menu or from a terminal. */
 #include "lab/sandbox/sandbox_internal.h"
 
-#include "cluster/units.h"
-#include "registry/wording.h"
 #include "timeline/view/view.h"
 
 #include <stdio.h>
@@ -205,20 +203,10 @@ static void note_process(struct sandbox_run *s, const struct entry *entry)
 
 static void note_refusal(struct lab_engine *e, const struct entry *entry)
 {
-    const struct schema_type *type = timeline_trace_type(e->options.timeline, entry);
-    const char *kind = type ? strrchr(schema_name(type), '.') : NULL;
-    struct buf why = {0};
-    char clean[300];
-    if (kind && strcmp(kind, ".OrderRefused") == 0 &&
-        measure_text(e->options.timeline, entry, "why", &why)) {
-        const Orrery__Instance *instance = timeline_instance(e->options.timeline, entry);
-        text_clean(clean, sizeof clean,
-                   bytes_str(wording_display_term(instance ? instance->protocol : NULL,
-                                                  (const char *)why.base)));
+    char why[REJECTION_MAX];
+    if (engine_read_rejection(e, entry, why))
         (void)snprintf(e->sandbox->failure, sizeof e->sandbox->failure,
-                       "The request was refused: %s.", clean);
-    }
-    buf_free(&why);
+                       "The request was refused: %s.", why);
 }
 
 static void note_halt(struct lab_engine *e, const struct entry *entry)

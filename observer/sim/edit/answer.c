@@ -1,6 +1,7 @@
 #include "sim/edit/answer.h"
 
 #include "sim/edit/attack.h"
+#include "sim/edit/challenge.h"
 #include "sim/edit/picture.h"
 #include "sim/edit/plan_text.h"
 #include "sim/edit/simulate.h"
@@ -11,8 +12,10 @@ static const char *draw(const Edit__Figure *figure, const Edit__Plan *plan, Edit
 {
     const char *why = plan_validate(figure, plan, pool);
     answer->picture = why ? NULL : simulate_plan(figure, plan, pool, &why);
-    if (answer->picture)
+    if (answer->picture) {
         picture_describe_plan(figure, plan, answer->picture, pool);
+        challenge_note_needless_faults(figure, plan, answer->picture->outcome, pool);
+    }
     return why;
 }
 

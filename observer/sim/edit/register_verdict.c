@@ -1,8 +1,6 @@
 /* The verdict on a replicated register. Every sentence says what the reads returned. */
 #include "sim/edit/register.h"
 
-#include "check/check.h"
-
 #include <string.h>
 
 static const char *value_text(const struct story_run *run, const struct register_operation *op)
@@ -81,8 +79,7 @@ static struct register_miss conclude_unsafe(struct story_run *run,
         story_ring(run, read->node, read->end);
         return (struct register_miss){read, missed};
     }
-    story_conclude(run, unsafe, TONE_FAULT, "check fails|fails", "A check **fails:** %s.",
-                   run->violation->sentence);
+    story_conclude_failed_check(run);
     return (struct register_miss){0};
 }
 
@@ -179,8 +176,7 @@ static const char *describe_stalls(const struct story_run *run,
         n_write_backs += op->timed_out && isfinite(op->write_back_at);
     }
     if (n_write_backs == n)
-        return story_text(run, "%s reads **time out** during write-back",
-                          n == 2 ? "two" : "several");
+        return story_text(run, "%s reads **time out** during write-back", story_number(run, n));
     return story_text(run, "%s %s", n > 3 ? story_text(run, "%zu operations", n) : names,
                       n_failures == n ? "**time out** with too few answers" : "**do not finish**");
 }

@@ -1,5 +1,6 @@
 #include "sim/edit/story.h"
 
+#include "check/check.h"
 #include "check/checker.h"
 #include "event.pb-c.h"
 
@@ -67,11 +68,28 @@ const char *story_ms(const struct story_run *run, double ms)
                          : story_text(run, "%d ms", whole);
 }
 
+const char *story_number(const struct story_run *run, size_t n)
+{
+    static const char *const words[] = {"no",   "one", "two",   "three", "four",
+                                        "five", "six", "seven", "eight", "nine"};
+    return n < sizeof words / sizeof words[0] ? words[n] : story_text(run, "%zu", n);
+}
+
 const char *story_text(const struct story_run *run, const char *format, ...)
 {
     char *text;
     FORMAT_ARGUMENTS(run, format, text);
     return text;
+}
+
+const struct story_event *story_find_event(const struct story_run *run, uint64_t ordinal)
+{
+    STORY_EACH(run, e)
+    {
+        if (e->ordinal == ordinal)
+            return e;
+    }
+    return NULL;
 }
 
 bool story_is_up_at_end(const struct story_run *run, uint32_t node)
@@ -266,6 +284,15 @@ void story_conclude(struct story_run *run, Edit__Verdict verdict, enum tone tone
     outcome->verdict = verdict;
     outcome->tone = (Edit__Tone)tone;
     outcome->labels = split_labels(run, pool_printf(run->pool, "%s", labels), &outcome->n_labels);
+}
+
+/* The checker's own sentence has node IDs and cluster times, which the picture does not use. */
+void story_conclude_failed_check(struct story_run *run)
+{
+    const struct invariant *invariant = finding_invariant(run->violation);
+    const char *harm = invariant && invariant->harm ? story_text(run, " %s.", invariant->harm) : "";
+    story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT, "check fails|fails",
+                   "The check “%s” **fails.**%s", run->violation->invariant, harm);
 }
 
 void story_cause(struct story_run *run, const char *sentence, ...)

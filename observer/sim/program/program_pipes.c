@@ -41,6 +41,7 @@ struct pipes {
     struct sim_program *idle;
     size_t n_busy;
     char writers[PATH_MAX]; /* The folder of watch/writers.h, which is emptied after each run. */
+    const char *obstacle;   /* As in struct file_use. */
     char python[PYTHON_VERSION_MAX];
 };
 
@@ -50,7 +51,6 @@ struct sim_program {
     struct program_process process;
     char folder[PATH_MAX];
     struct file_use files; /* It is valid once `folder` is set. */
-    bool watched;
     /* True if the program can reset its state, which is cheaper than starting a new process. */
     bool resets;
     bool fresh; /* True if the next step is the first since the node started or restarted. */
@@ -66,7 +66,7 @@ struct exchange {
     uint64_t processor_ms_max;
     size_t written;
     bool waited, out_closed, err_closed;
-    bool unwatched; /* Every process that had the filter has ended. */
+    bool listener_closed; /* Every process that had the filter has ended. */
     uint64_t next_sample_ns, samples, first_processor_ms, last_processor_ms, idle_ms;
 };
 
@@ -133,7 +133,8 @@ static void check_time_limits(struct exchange *x)
             "reached the simulator's limit of %" PRIu64
             " s of processor time on one input. Look for an endless "
             "loop. The simulator does not preempt a program, so a loop that polls without sleeping "
-            "keeps other goroutines, threads and timers from running.",
+            "keeps other goroutines, threads and timers from running. Make such a loop sleep, or "
+            "test on real processes with --real.",
             x->processor_ms_max / 1000);
     else
         answer_give_up(
@@ -160,10 +161,10 @@ static void handle_file_call(struct exchange *x)
     watch_handle_call(x->p->process.listener, files, true);
 }
 
-static void stop_for_files(struct exchange *x)
+static void stop_for_files(struct file_use *files, struct answer *answer)
 {
-    struct file_use *files = &x->p->files;
-    answer_give_up(&x->answer, files->is_mistake ? STEP_STOPPED : STEP_LIMIT, "%s", files->why);
+    if (*files->why)
+        answer_give_up(answer, files->is_mistake ? STEP_STOPPED : STEP_LIMIT, "%s", files->why);
     files->why[0] = 0;
     files->is_mistake = false;
 }
@@ -176,7 +177,7 @@ static void poll_and_service_program(struct exchange *x)
     struct pollfd fds[] = {{x->out_closed ? -1 : process->out, POLLIN, 0},
                            {x->err_closed || !x->waited ? -1 : process->err, POLLIN, 0},
                            {x->written < x->p->input.len ? process->in : -1, POLLOUT, 0},
-                           {x->unwatched ? -1 : process->listener, POLLIN, 0}};
+                           {x->listener_closed ? -1 : process->listener, POLLIN, 0}};
     /* Poll only briefly once stdout has closed, because the program is about to exit. */
     (void)poll(fds, 4, x->out_closed ? 1 : x->waited ? SAMPLE_MS : FIRST_WAIT_MS);
     x->waited = true;
@@ -188,9 +189,10 @@ static void poll_and_service_program(struct exchange *x)
         (void)read_output(x);
     if (fds[3].revents & POLLIN)
         handle_file_call(x);
-    x->unwatched |= fds[3].revents & POLLHUP;
-    if (*x->p->files.why)
-        stop_for_files(x);
+    x->listener_closed |= fds[3].revents & POLLHUP;
+    if (x->p->files.obstacle && x->answer.over && !x->answer.greeting)
+        file_use_check_unwatched(&x->p->files, process->pid);
+    stop_for_files(&x->p->files, &x->answer);
     bool due = !x->answer.over && now_awake() >= x->next_sample_ns;
     if (!x->answer.over && (due || x->out_closed) && program_process_has_exited(process)) {
         handle_exit(x);
@@ -259,10 +261,11 @@ static bool make_temporary_folder(char path[PATH_MAX])
 
 static void remove_folders(struct sim_program *p)
 {
-    char copy[PATH_MAX + sizeof SYNCED_SUFFIX];
-    (void)snprintf(copy, sizeof copy, "%s" SYNCED_SUFFIX, p->folder);
-    close(p->files.synced.copy);
-    (void)rmdir(copy);
+    char logs[PATH_MAX + sizeof SYNCED_SUFFIX];
+    (void)snprintf(logs, sizeof logs, "%s" SYNCED_SUFFIX, p->folder);
+    synced_files_close(&p->files.synced);
+    folder_empty(logs);
+    (void)rmdir(logs);
     (void)rmdir(p->folder);
     p->folder[0] = 0;
 }
@@ -280,6 +283,26 @@ static int make_folders(struct sim_program *p)
     return error;
 }
 
+static void start_process(struct sim_program *p, struct program_step *step)
+{
+    int error = p->folder[0] ? 0 : make_folders(p);
+    p->files.obstacle = p->all->obstacle;
+    p->files.started = false;
+    if (!error)
+        error = program_process_start(&p->process, p->all->argv, p->all->environment, p->folder,
+                                      &p->files);
+    if (!error) {
+        send_input_and_await_reply(p, true, step);
+        return;
+    }
+    bool exhausted = error == EAGAIN || error == ENOMEM || error == EMFILE || error == ENFILE;
+    *step = (struct program_step){.end = exhausted ? STEP_LIMIT : STEP_UNSUPPORTED};
+    if (exhausted)
+        (void)snprintf(step->why, sizeof step->why, "%s", no_room);
+    else
+        (void)snprintf(step->why, sizeof step->why, "could not be started: %s.", strerror(error));
+}
+
 /* Resets the program and waits for the line in which it announces that it is ready. Starts a new
  * process if a reset is not possible. */
 static void reset_or_start_process(struct sim_program *p, struct program_step *step)
@@ -293,21 +316,12 @@ static void reset_or_start_process(struct sim_program *p, struct program_step *s
     }
     if (p->process.pid)
         (void)program_process_end(&p->process);
-    int error = p->folder[0] ? 0 : make_folders(p);
-    if (!error)
-        error = program_process_start(&p->process, p->all->argv, p->all->environment, p->folder,
-                                      p->all->writers);
-    if (!error) {
-        p->watched = p->process.listener >= 0;
-        send_input_and_await_reply(p, true, step);
-        return;
+    start_process(p, step);
+    if (p->files.obstacle && !p->all->obstacle) { /* The program cannot run under the filter. */
+        p->all->obstacle = p->files.obstacle;
+        buf_clear(&p->log);
+        start_process(p, step);
     }
-    bool exhausted = error == EAGAIN || error == ENOMEM || error == EMFILE || error == ENFILE;
-    *step = (struct program_step){.end = exhausted ? STEP_LIMIT : STEP_UNSUPPORTED};
-    if (exhausted)
-        (void)snprintf(step->why, sizeof step->why, "%s", no_room);
-    else
-        (void)snprintf(step->why, sizeof step->why, "could not be started: %s.", strerror(error));
 }
 
 /* Every step needs two numbers, and printf() would take ten times as long to format them. */
@@ -342,10 +356,17 @@ static void run_program_step(struct sim_program *p, const struct program_input *
 {
     uint32_t scheduling_rules = 0;
     buf_clear(&p->log);
+    if (*p->files.why) { /* A power failure could not be carried out. */
+        *out = (struct program_step){0};
+        stop_for_files(&p->files, &(struct answer){.step = out});
+        return;
+    }
     if (p->fresh) {
         reset_or_start_process(p, out);
         if (out->end != STEP_DONE)
             return;
+        if (p->files.obstacle)
+            file_use_start_unwatched(&p->files);
         scheduling_rules = out->scheduling_rules;
     }
     program_input_print(in, p->fresh, &p->input);
@@ -376,6 +397,7 @@ static void return_program_to_pool(struct sim_programs *interface, struct sim_pr
     struct pipes *all = (struct pipes *)(void *)interface;
     if (p->folder[0])
         synced_files_clear(&p->files.synced);
+    p->files.why[0] = 0;
     if (--all->n_busy == 0 && all->writers[0])
         folder_empty(all->writers);
     p->next = all->idle;
@@ -390,15 +412,12 @@ static bool has_files(const struct sim_program *p)
 static bool lose_power(struct sim_program *p, bool keeps_synced)
 {
     const bool had_files = has_files(p);
-    if (p->folder[0] && p->watched)
-        file_use_lose_power(&p->files);
-    if (p->folder[0] && !keeps_synced) {
-        folder_empty(p->folder);
-        file_use_sync_all(&p->files);
-    }
-    /* A reset may skip the start of main(), where the program could have opened the old files. */
-    p->resets &= !(had_files && keeps_synced);
-    return had_files && (p->watched || !keeps_synced);
+    if (p->folder[0])
+        file_use_lose_power(&p->files, keeps_synced);
+    /* A reset may flush old buffers into the restored files. It may also skip the start of main(),
+     * where the program could have opened them. */
+    p->resets &= !(keeps_synced && (had_files || has_files(p)));
+    return had_files && !*p->files.why;
 }
 
 static struct sim_programs *new_pipes(const char *const *argv, bool replay)
@@ -411,6 +430,7 @@ static struct sim_programs *new_pipes(const char *const *argv, bool replay)
                                            .has_files = has_files,
                                            .lose_power = lose_power};
     all->argv = argv;
+    all->obstacle = watch_find_obstacle();
     all->environment = program_environment(replay);
     return &all->interface;
 }

@@ -102,7 +102,8 @@ static int reap(pid_t pid)
 /* Runs in a forked child, because posix_spawn() cannot install a filter. `fds` become stdin,
  * stdout, stderr and the channel of watch_exec(). */
 static _Noreturn void become_program(pid_t group, char *const *argv, char **environment,
-                                     const char *folder, const int fds[4], bool watched)
+                                     const char *folder, const int fds[4],
+                                     const struct file_use *files)
 {
     enum { CHANNEL = 3 };
     sigset_t none;
@@ -116,26 +117,25 @@ static _Noreturn void become_program(pid_t group, char *const *argv, char **envi
     closefrom(CHANNEL + 1);
     if (setpgid(0, group) != 0 || chdir(folder) != 0)
         watch_give_up(CHANNEL);
-    watch_exec(CHANNEL, argv, environment, watched);
+    watch_exec(CHANNEL, argv, environment, files);
 }
 
 static int spawn_program(struct program_process *p, const char *const *argv, char **environment,
-                         const char *folder, const int fds[3])
+                         const char *folder, const int fds[3], struct file_use *files)
 {
     char *const *command = (char *const *)(uintptr_t)argv;
-    const bool watched = watch_is_possible(command);
     int channel[2];
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, channel) != 0)
         return errno;
     const pid_t pid = fork();
     if (pid == 0)
         become_program(p->keeper, command, environment, folder,
-                       (int[]){fds[0], fds[1], fds[2], channel[1]}, watched);
+                       (int[]){fds[0], fds[1], fds[2], channel[1]}, files);
     int error = errno;
     close(channel[1]);
     if (pid > 0) {
         p->pid = pid;
-        error = watch_await_start(channel[0], &p->listener);
+        error = watch_await_start(channel[0], files, &p->listener);
     }
     close(channel[0]);
     return error;
@@ -169,7 +169,7 @@ static char **with_variable(char *variable, char **environment)
 }
 
 int program_process_start(struct program_process *p, const char *const *argv, char **environment,
-                          const char *folder, const char *run_folder)
+                          const char *folder, struct file_use *files)
 {
     int in[2] = {-1, -1}, out[2] = {-1, -1}, err[2] = {-1, -1}, life[2] = {-1, -1};
     bool failed = pipe2(in, O_CLOEXEC) || pipe2(out, O_CLOEXEC) || pipe2(err, O_CLOEXEC) ||
@@ -179,12 +179,12 @@ int program_process_start(struct program_process *p, const char *const *argv, ch
         .lifeline = life[1], .in = in[1], .out = out[0], .err = err[0], .listener = -1};
     /* Give the watchdog only its own pipe, so that it cannot keep the program's pipes open. */
     if (!error)
-        error = spawn_watchdog(&p->keeper, life[0], folder, run_folder);
+        error = spawn_watchdog(&p->keeper, life[0], folder, files->writers.folder);
     char temporary[sizeof LAUNCHER_TMPDIR + PATH_MAX];
     (void)snprintf(temporary, sizeof temporary, LAUNCHER_TMPDIR "=%s", folder);
     char **variables = with_variable(temporary, environment);
     if (!error)
-        error = spawn_program(p, argv, variables, folder, (int[]){in[0], out[1], err[1]});
+        error = spawn_program(p, argv, variables, folder, (int[]){in[0], out[1], err[1]}, files);
     free(variables);
     const int theirs[] = {in[0], out[1], err[1], life[0]}, ours[] = {p->in, p->out, p->err};
     for (size_t i = 0; i < 4; i++)
@@ -194,6 +194,11 @@ int program_process_start(struct program_process *p, const char *const *argv, ch
     if (error)
         (void)program_process_end(p);
     return error;
+}
+
+const char *program_process_watch_obstacle(void)
+{
+    return watch_find_obstacle();
 }
 
 bool program_process_has_exited(const struct program_process *p)

@@ -6,6 +6,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+struct file_use;
+
 struct program_process {
     pid_t pid; /* The program's process ID, or 0 if there is no process. */
     /* A watchdog process that leads the group, and kills it when the `lifeline` pipe closes. */
@@ -20,9 +22,11 @@ struct program_process {
 char **program_environment(bool replay);
 
 /* Starts the program in `folder`, in a new process group. Returns 0 or an errno value. If this
- * process is killed, both folders are deleted. */
+ * process is killed, that folder and those of `files` are deleted. */
 int program_process_start(struct program_process *p, const char *const *argv, char **environment,
-                          const char *folder, const char *run_folder);
+                          const char *folder, struct file_use *files);
+/* Returns NULL, or why this machine cannot watch files, in words that follow "because". */
+const char *program_process_watch_obstacle(void);
 /* Returns whether the machine's process limit leaves room for the threads of a typical runtime. */
 bool program_process_has_room(void);
 bool program_process_has_exited(const struct program_process *p);

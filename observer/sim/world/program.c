@@ -5,6 +5,7 @@
 #include "base/roster.h"
 #include "base/unsynced_note.h"
 #include "check/try_traits.h"
+#include "cluster/native_launcher.h"
 #include "core/old_bugs.h"
 #include "core/stop_reason.h"
 #include "timeline/program_steps.h"
@@ -222,6 +223,14 @@ static void choose_clock_origins(struct sim_node *n, struct random *r)
     n->program.wall_offset_us = 2 * (int64_t)random_below(r, SKEW_MAX_US) - SKEW_MAX_US;
 }
 
+/* A machine that keeps no time while it is off boots in the same way every time. */
+static void reset_clocks(struct sim_node *n)
+{
+    const int64_t now_us = (int64_t)(n->world->now / 1000);
+    n->program.clock_offset_us = FRESH_BOOT_US - now_us;
+    n->program.wall_offset_us = -now_us;
+}
+
 static bool has_files(const struct sim_node *n)
 {
     const struct sim_programs *programs = n->world->options.programs;
@@ -246,7 +255,9 @@ static void start_program(struct sim_node *n, Orrery__ProgramStep *saved)
                               /* Use 53 bits, so that a double can hold the seed exactly. */
                               .seed = random_u64(&r) >> 11,
                               .wake = NSEC_NEVER};
-    if (has_setting(w, "clock_origins=true"))
+    if (has_setting(w, "identical_starts=true"))
+        reset_clocks(n);
+    else if (has_setting(w, "clock_origins=true"))
         choose_clock_origins(n, &r);
     programs->steps += STEPS_PER_START;
     saved->seed = n->program.seed;

@@ -244,4 +244,9 @@ static void tell(struct story_run *run)
 /* A failed request violates no guarantee, so a run is never unsafe. */
 static const char *const harms[] = {NULL};
 
-const struct story breaker_story = {.harms = harms, .tell = tell};
+static const char *const parts[] = {"failure-rate", NULL};
+static const char *const facts[] = {
+    "views-fail",       "purchases-fail",         "needless-timeout", "opens", "opens-twice",
+    "opens-needlessly", "opens-needlessly-twice", "needs-whole-pool", NULL};
+
+const struct story breaker_story = {.harms = harms, .parts = parts, .facts = facts, .tell = tell};

@@ -24,7 +24,7 @@ static const struct term terms[] = {
 
 static const struct command_wording commands[] = {
     {"ask NODES COMMAND [after MS]",
-     "sends a Redis command to these nodes, as in `ask n3,n8 SET x 2`"},
+     "sends a GET or SET to these nodes, as in `ask n3,n8 SET x 2`"},
     {0},
 };
 

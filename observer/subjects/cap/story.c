@@ -141,31 +141,37 @@ static void explain_miss(struct story_run *run, struct register_miss miss)
     if (isinf(arrival))
         story_cause(run, "%s never stores %s.", reader, missed);
     else if (arrival > miss.read->start)
-        story_cause(run, "%s does not receive %s until %s.", reader, missed,
-                    story_ms(run, arrival));
+        story_cause(run, "%s does not store %s until %s.", reader, missed, story_ms(run, arrival));
 }
 
 /* Only a running replica can violate availability, and only a running replica times out. */
 static void report_availability(struct story_run *run, const struct register_operations *ops)
 {
-    bool is_unavailable = false;
+    size_t n_timeouts = 0, n_missed = 0;
     uint32_t crashed = 0;
-    for (const struct register_operation *op = ops->all; op < ops->all + ops->n_all; op++) {
-        is_unavailable |= op->timed_out;
-    }
+    for (const struct register_operation *op = ops->all; op < ops->all + ops->n_all; op++)
+        n_timeouts += op->timed_out;
     for (size_t i = 0; i < run->plan->n_requests; i++) {
         const Edit__Placed *placed = run->plan->requests[i];
         const Edit__Fault *outage = plan_outage_at(run->plan, placed->node, placed->at_ms);
-        crashed |= (uint32_t)(outage && fault_kind_of(outage) == FAULT_CRASH) << placed->node;
+        if (outage && fault_kind_of(outage) == FAULT_CRASH) {
+            crashed = placed->node;
+            n_missed++;
+        }
     }
+    const bool is_unavailable = n_timeouts > 0;
+    const char *remark = "";
     story_fact(run, is_unavailable, "unavailable");
+    if (run->violation && is_unavailable)
+        remark = n_timeouts == 1 ? " A request also **times out.**"
+                                 : " Several requests also **time out.**";
+    else if (!run->violation && n_missed == 1)
+        remark = story_text(run, " A request finds %s down.", story_name(run, crashed));
+    else if (!run->violation && n_missed > 1)
+        remark = story_text(run, " Each of %s requests finds its replica down.",
+                            story_number(run, n_missed));
     Edit__Outcome *outcome = run->picture->outcome;
-    if (is_unavailable && run->violation)
-        outcome->sentence =
-            pool_printf(run->pool, "%s A request also **times out.**", outcome->sentence);
-    else if (crashed && !run->violation)
-        outcome->sentence = pool_printf(run->pool, "%s A request finds %s down.", outcome->sentence,
-                                        story_names(run, crashed));
+    outcome->sentence = POOL_JOIN(run->pool, outcome->sentence, remark);
     if (story_shows(run, "guarantees") && (is_unavailable || run->violation))
         outcome->sentence = pool_printf(run->pool, "%s This run violates **%s%s%s.**",
                                         outcome->sentence, run->violation ? "consistency" : "",
@@ -198,4 +204,8 @@ static void tell(struct story_run *run)
 /* Every mode is held to linearizability, although only one of them promises it. */
 static const char *const harms[] = {"history/linearizable", NULL};
 
-const struct story cap_story = {.harms = harms, .tell = tell};
+static const char *const parts[] = {"latency", "guarantees", NULL};
+static const char *const facts[] = {"stale",       "back-in-time",   "failed-write-read",
+                                    "unavailable", "new-value-read", NULL};
+
+const struct story cap_story = {.harms = harms, .parts = parts, .facts = facts, .tell = tell};

@@ -14,7 +14,7 @@
 struct record {
     char *name;
     unsigned count;
-    bool is_skipped;
+    uint32_t skipper; /* The first member that resumed after it although it was uncounted, or 0. */
 };
 
 struct member {
@@ -33,7 +33,7 @@ struct group {
     size_t n_records, total;
     int64_t committed; /* -1 before the first commit. */
     struct member members[FIGURE_LANES_MAX + 1];
-    uint32_t skipper;  /* The first member that resumed after an unprocessed record, or 0. */
+    bool has_skipped;
     const char *cause; /* Of the first repeat, or NULL. */
     bool has_left;     /* A member has left by itself. */
 };
@@ -93,10 +93,10 @@ static void draw_partition(const struct group *g, double at)
         story_mark(run, EDIT__MARK__KIND__LOG, g->broker, at, TONE_IDLE, "the partition|Clicks");
     for (size_t i = 0; i < g->n_records; i++) {
         const struct record *record = &g->records[i];
-        kafka_story_add_entry(run, log, record->name, record->is_skipped ? TONE_FAULT : TONE_VOTE)
+        kafka_story_add_entry(run, log, record->name, record->skipper ? TONE_FAULT : TONE_VOTE)
             ->tentative = (int64_t)i >= g->committed;
     }
-    const bool is_wrong = g->skipper && g->total < g->n_records;
+    const bool is_wrong = g->has_skipped && g->total < g->n_records;
     const enum tone tone = g->cause ? TONE_CONTROL : TONE_DATA;
     story_mark(run, EDIT__MARK__KIND__TOTAL, 0, at, is_wrong ? TONE_FAULT : tone, "counter:|%zu",
                g->total);
@@ -225,10 +225,10 @@ static void resume(struct group *g, const struct story_event *e, const Consumer_
     g->members[e->node].began = began;
     story_fact(g->run, began->offset > 0 && began->offset < (int64_t)g->n_records, "handover");
     for (size_t i = 0; began->bookmark && i < g->n_records && (int64_t)i < began->offset; i++) {
-        if (g->records[i].count || g->records[i].is_skipped)
+        if (g->records[i].count || g->records[i].skipper)
             continue;
-        g->records[i].is_skipped = true;
-        g->skipper = g->skipper ? g->skipper : e->node;
+        g->records[i].skipper = e->node;
+        g->has_skipped = true;
         story_mark(g->run, EDIT__MARK__KIND__NOTE, e->node, e->at, TONE_FAULT, "skips %s",
                    g->records[i].name);
         draw_partition(g, e->at);
@@ -277,7 +277,7 @@ static void conclude(const struct group *g)
     struct story_run *run = g->run;
     const struct record *skipped = NULL, *waiting = NULL;
     for (size_t i = g->n_records; i-- > 0;) {
-        skipped = g->records[i].is_skipped ? &g->records[i] : skipped;
+        skipped = g->records[i].skipper ? &g->records[i] : skipped;
         waiting = g->records[i].count ? waiting : &g->records[i];
     }
     story_fact(run, g->cause, "repeated");
@@ -285,7 +285,7 @@ static void conclude(const struct group *g)
     if (skipped) {
         story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT,
                        story_text(run, "%s skipped|skip|!", skipped->name), "%s **skips %s,** %s.",
-                       story_name(run, g->skipper), skipped->name,
+                       story_name(run, skipped->skipper), skipped->name,
                        skipped->count ? "which is counted later only because its old owner survives"
                                       : "so that record is never counted");
         story_cause(run, "The committed offset moved past %s before that record was counted.",
@@ -318,10 +318,17 @@ static void tell(struct story_run *run)
     conclude(&g);
 }
 
+static const char *const parts[] = {"heartbeats", "generations", "timers", "polls", NULL};
+static const char *const facts[] = {"commit-rejected", "removed",  "zombie",
+                                    "three-times",     "handover", "extra-#",
+                                    "repeated",        "skipped",  NULL};
+
 const struct story consumer_story = {
     .harms = (const char *const[]){"kafka/left-out", NULL},
     .others = (const char *const[]){"kafka", "producer", NULL},
     .omits_beside = true,
     .identify = kafka_story_identify,
+    .parts = parts,
+    .facts = facts,
     .tell = tell,
 };

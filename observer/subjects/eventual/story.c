@@ -311,6 +311,9 @@ static void conclude_unsafe(struct telling *t, const struct ending *ending)
         ignored = !ignored && u->changed->n_lost ? u : ignored;
         sum += u->acknowledged ? u->changed->by : 0;
     }
+    const bool diverges = finding_is_about(run->violation, "eventual/converged");
+    const struct story_event *a = story_find_event(run, run->violation->events[0]);
+    const struct story_event *b = story_find_event(run, run->violation->events[1]);
     if (ignored && finding_is_about(run->violation, "eventual/replaced")) {
         story_conclude(run, unsafe, TONE_FAULT, "write is ignored|ignored",
                        "%s **ignores %s,** because %s does not beat %s.",
@@ -319,20 +322,25 @@ static void conclude_unsafe(struct telling *t, const struct ending *ending)
                        describe_entries(t, ignored->changed->now->places, 1));
         story_ring(run, ignored->beaten_on, ignored->at);
         story_fact(run, true, "ignored");
-    } else if (!ending->agrees && finding_is_about(run->violation, "eventual/converged")) {
+    } else if (diverges && !ending->agrees) {
         story_conclude(run, unsafe, TONE_FAULT, "replicas diverge|diverge",
                        "Replicas with the same updates **disagree.** At the end, %s.",
                        ending->states);
         story_fact(run, true, "diverged");
     } else if (ending->agrees && ending->holds && ending->holds->number < sum) {
         const int64_t lost = sum - ending->holds->number;
-        story_conclude(
-            run, unsafe, TONE_FAULT, story_text(run, "%" PRId64 " lost", lost),
-            "The replicas agree on %" PRId64 " instead of %" PRId64 ", so **%" PRId64 " %s lost.**",
-            ending->holds->number, sum, lost, lost == 1 ? "increment is" : "increments are");
+        story_conclude(run, unsafe, TONE_FAULT, story_text(run, "%" PRId64 " lost", lost),
+                       "The %sreplicas agree on %" PRId64 " instead of %" PRId64 ", so **%" PRId64
+                       " %s lost.**",
+                       ending->has_outage ? "running " : "", ending->holds->number, sum, lost,
+                       lost == 1 ? "increment is" : "increments are");
+    } else if (diverges && a && b) {
+        story_conclude(run, unsafe, TONE_FAULT, "replicas diverge|diverge",
+                       "%s **disagree,** although they have received the same updates.",
+                       story_names(run, 1U << a->node | 1U << b->node));
+        story_fact(run, true, "diverged");
     } else {
-        story_conclude(run, unsafe, TONE_FAULT, "check fails|fails", "A check **fails:** %s.",
-                       run->violation->sentence);
+        story_conclude_failed_check(run);
     }
 }
 
@@ -420,4 +428,8 @@ static void tell(struct story_run *run)
 static const char *const harms[] = {"eventual/converged", "eventual/counted", "eventual/replaced",
                                     "eventual/removed", NULL};
 
-const struct story eventual_story = {.harms = harms, .tell = tell};
+static const char *const parts[] = {"timestamps", "vectors", NULL};
+static const char *const facts[] = {
+    "decreased", "ignored", "diverged", "lost", "last-write-lost", "survives-last-remove", NULL};
+
+const struct story eventual_story = {.harms = harms, .parts = parts, .facts = facts, .tell = tell};

@@ -251,4 +251,9 @@ static void tell(struct story_run *run)
  */
 static const char *const harms[] = {"gossip/own-word", "gossip/new-numbers", NULL};
 
-const struct story gossip_story = {.harms = harms, .identify = identify, .tell = tell};
+static const char *const parts[] = {"all-probes", "only-news", NULL};
+static const char *const facts[] = {"suspicion", "n#-notices", "refuted", "indirect", "false-death",
+                                    "detected",  "undetected", "split",   "reunited", NULL};
+
+const struct story gossip_story = {
+    .harms = harms, .identify = identify, .parts = parts, .facts = facts, .tell = tell};

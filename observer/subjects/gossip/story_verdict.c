@@ -80,10 +80,10 @@ struct summary {
     /* Each of these is a set of members, to which this has happened at some time. */
     uint32_t helped, suspected, refuted, declared_dead, wronged;
     uint32_t ever_removed[FIGURE_LANES_MAX + 1]; /* From this node's list. */
-    /* For each member: its first false death, the latest failed probe up to then,
-     * and when a node last changed its mind about it. */
+    /* By accuser and then by member, the false verdict that the accuser has not taken back. */
+    const struct story_event *standing[FIGURE_LANES_MAX + 1][FIGURE_LANES_MAX + 1];
+    /* For each member: its first false death, and when it last entered or left a list. */
     const struct story_event *false_death[FIGURE_LANES_MAX + 1];
-    const struct story_event *failed_probe[FIGURE_LANES_MAX + 1];
     double settled_at[FIGURE_LANES_MAX + 1];
     double last_change; /* Of any list. */
 };
@@ -93,18 +93,27 @@ static void note_belief(struct summary *s, const struct story_event *e, const Go
     const uint32_t member = 1U << b->about;
     if (!s->suspected && !s->declared_dead && b->why == GOSSIP__REASON__UNANSWERED)
         story_fact(s->run, true, story_text(s->run, "n%u-notices", e->node));
-    s->settled_at[b->about] = s->last_change = e->at;
     s->suspected |= b->rank == GOSSIP__RANK__SUSPECTED ? member : 0;
     s->declared_dead |= b->rank == GOSSIP__RANK__DEAD ? member : 0;
     s->ever_removed[e->node] |= b->rank == GOSSIP__RANK__DEAD ? member : 0;
-    if (s->false_death[b->about])
+    if (b->from || !swim_is_false_death(&s->lists, s->run, e))
         return;
-    if (b->why == GOSSIP__REASON__UNANSWERED)
-        s->failed_probe[b->about] = e;
-    if (!b->from && swim_is_false_death(&s->lists, s->run, e)) {
-        s->false_death[b->about] = e;
-        s->wronged |= member;
-    }
+    s->standing[e->node][b->about] = e;
+    s->false_death[b->about] = s->wronged & member ? s->false_death[b->about] : e;
+    s->wronged |= member;
+}
+
+/* A restart changes a list too, although no event says so. */
+static void follow_list(struct summary *s, const struct story_event *e)
+{
+    const uint32_t before = swim_removed_by(&s->lists, s->run, e->node);
+    (void)swim_lists_apply(&s->lists, s->run, e);
+    const uint32_t changed = before ^ swim_removed_by(&s->lists, s->run, e->node);
+    for (uint32_t member = 1; changed >> member; member++)
+        if (changed >> member & 1) {
+            s->settled_at[member] = s->last_change = fmax(0, e->at);
+            s->standing[e->node][member] = NULL;
+        }
 }
 
 static void summarize(struct summary *s)
@@ -116,7 +125,7 @@ static void summarize(struct summary *s)
         const Gossip__Belief *belief = STORY_AS(e, gossip__belief);
         const Gossip__Said *said = STORY_AS(e, gossip__said);
         const Gossip__Ack *ack = e->received ? STORY_AS(e, gossip__ack) : NULL;
-        (void)swim_lists_apply(&s->lists, run, e);
+        follow_list(s, e);
         if (belief && figure_lane(run->figure, belief->about))
             note_belief(s, e, belief);
         else if (said && said->cause == GOSSIP__CAUSE__REFUTED)
@@ -151,6 +160,28 @@ static uint32_t keepers_of(const struct summary *s, uint32_t member)
         keepers |= swim_removed_by(&s->lists, s->run, node) >> member & 1 ? 0 : 1U << node;
     }
     return keepers & s->running & ~(1U << member);
+}
+
+/* Returns the other running nodes that end up without this member. */
+static uint32_t removers_of(const struct summary *s, uint32_t member)
+{
+    return s->running & ~keepers_of(s, member) & ~(1U << member);
+}
+
+/* A member that is cut off removes all others in turn, so the outcast is the one that most lack. */
+static uint32_t choose_outcast(const struct summary *s, uint32_t members)
+{
+    uint32_t outcasts = 0;
+    int most = 0;
+    SWIM_EACH_NODE(s->run, node)
+    {
+        const int n = members >> node & 1 ? __builtin_popcount(removers_of(s, node)) : -1;
+        if (n >= most) {
+            outcasts = (n == most ? outcasts : 0) | 1U << node;
+            most = n;
+        }
+    }
+    return choose(s, outcasts);
 }
 
 /* Returns the other running nodes that this member can reach in the end. */
@@ -200,17 +231,34 @@ static struct ending compare_lists(const struct summary *s)
 
 /* --- the verdict --- */
 
-static void explain_false_death(const struct summary *s, uint32_t member)
+static bool are_several(uint32_t nodes)
 {
-    struct story_run *run = s->run;
-    const struct story_event *death = s->false_death[member], *probe = s->failed_probe[member];
-    const char *name = story_name(run, member);
-    if (death && death == probe)
+    return nodes & (nodes - 1);
+}
+
+static void explain_false_death(struct story_run *run, const struct story_event *death)
+{
+    const Gossip__Belief *belief = STORY_AS(death, gossip__belief);
+    const char *accuser = story_name(run, death->node), *name = story_name(run, belief->about);
+    if (belief->why == GOSSIP__REASON__UNANSWERED)
         story_cause(run, "%s gets no ack from %s in time, and takes that for a crash at %s.",
-                    story_name(run, death->node), name, story_ms(run, death->at));
-    else if (death)
-        story_cause(run, "Nothing clears %s's suspicion of %s, so it times out at %s.",
-                    story_name(run, death->node), name, story_ms(run, death->at));
+                    accuser, name, story_ms(run, death->at));
+    else
+        story_cause(run, "Nothing clears %s's suspicion of %s, so it times out at %s.", accuser,
+                    name, story_ms(run, death->at));
+}
+
+/* A verdict that has been taken back does not explain how the lists end. */
+static void explain_exclusion(const struct summary *s, uint32_t member, uint32_t accusers)
+{
+    const struct story_event *first = NULL;
+    SWIM_EACH_NODE(s->run, node)
+    {
+        const struct story_event *death = accusers >> node & 1 ? s->standing[node][member] : NULL;
+        first = death && (!first || death < first) ? death : first;
+    }
+    if (first)
+        explain_false_death(s->run, first);
 }
 
 /* The lists never become right. Returns 0 if they do. */
@@ -223,10 +271,16 @@ static uint32_t conclude_stalled(const struct summary *s, const struct ending *e
     const uint32_t member = choose(s, end->undetected ? end->undetected : lists_differ);
     const uint32_t keepers = keepers_of(s, member), others = peers_of(s, member) & ~keepers;
     const char *name = story_name(run, member);
+    if (are_several(end->undetected)) {
+        story_conclude(run, EDIT__VERDICT__STALLED, TONE_VOTE, "never detected|never",
+                       "%s have stopped, but **each stays in a running node's list.**",
+                       story_names(run, end->undetected));
+        return member;
+    }
     if (end->undetected) {
         story_conclude(run, EDIT__VERDICT__STALLED, TONE_VOTE, "never detected|never",
                        "%s has stopped, but %s **never %s it dead.**", name,
-                       story_names(run, keepers), keepers & (keepers - 1) ? "declare" : "declares");
+                       story_names(run, keepers), are_several(keepers) ? "declare" : "declares");
         return member;
     }
     if (end->split)
@@ -238,7 +292,7 @@ static uint32_t conclude_stalled(const struct summary *s, const struct ending *e
         story_conclude(run, EDIT__VERDICT__STALLED, TONE_VOTE, "lists never agree|differ",
                        "The lists **never agree:** %s is considered dead by %s, but not by %s.",
                        name, story_names(run, others), story_names(run, keepers));
-    explain_false_death(s, member);
+    explain_exclusion(s, member, others);
     return member;
 }
 
@@ -246,14 +300,14 @@ static uint32_t conclude_false_death(const struct summary *s, const struct endin
 {
     struct story_run *run = s->run;
     const uint32_t lasting = s->wronged & end->excluded;
-    const uint32_t member = choose(s, lasting ? lasting : s->wronged);
+    const uint32_t member = lasting ? choose_outcast(s, lasting) : choose(s, s->wronged);
     const char *name = story_name(run, member);
     const char *accuser = story_name(run, s->false_death[member]->node);
     if (lasting)
         story_conclude(
             run, EDIT__VERDICT__SAFE, TONE_FAULT, "wrongly removed|removed",
             "%s is running, but **it is declared dead,** and is still considered dead by %s.", name,
-            story_names(run, s->running & ~keepers_of(s, member) & ~(1U << member)));
+            story_names(run, removers_of(s, member)));
     else if (end->estranged >> member & 1 && !end->excluded && s->running == all_nodes(run))
         story_conclude(
             run, EDIT__VERDICT__SAFE, TONE_FAULT, "splits, then reunites|reunites",
@@ -266,7 +320,10 @@ static uint32_t conclude_false_death(const struct summary *s, const struct endin
     else
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_FAULT, "removed too early|early",
                        "%s **declares %s dead** before %s has failed.", accuser, name, name);
-    explain_false_death(s, member);
+    if (lasting)
+        explain_exclusion(s, member, removers_of(s, member));
+    else
+        explain_false_death(run, s->false_death[member]);
     return member;
 }
 
@@ -278,25 +335,34 @@ static uint32_t conclude_accurate(const struct summary *s, const struct ending *
     uint32_t members = 0;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0] && !members; i++)
         members = cases[i];
-    const uint32_t member = choose(s, members);
-    const char *name = story_name(run, member);
+    const uint32_t member = end->excluded ? choose_outcast(s, members) : choose(s, members);
+    const char *name = story_name(run, member), *names = story_names(run, members);
+    const bool is_one = !are_several(members);
+    double settled_at = 0;
+    SWIM_EACH_NODE(run, node)
+    {
+        settled_at = members >> node & 1 ? fmax(settled_at, s->settled_at[node]) : settled_at;
+    }
     if (!s->running)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_IDLE, "all down", "**No node is left.**");
     else if (end->excluded)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_CONTROL, "stays out",
-                       "%s is running again, but it is **still considered dead** by %s.", name,
-                       story_names(run, s->running & ~keepers_of(s, member) & ~(1U << member)));
+                       "%s is running, but it is **still considered dead** by %s.", name,
+                       story_names(run, removers_of(s, member)));
     else if (failed)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_CONTROL, "failure detected|detected",
-                       "%s has stopped, and **every running node considers it dead** by %s.", name,
-                       story_ms(run, s->settled_at[member]));
+                       "%s %s stopped, and **every running node considers %s dead** by %s.", names,
+                       is_one ? "has" : "have", is_one ? "it" : "them", story_ms(run, settled_at));
     else if (s->declared_dead)
-        story_conclude(run, EDIT__VERDICT__SAFE, TONE_CONTROL, "detected, then back|back",
-                       "%s is declared dead after its crash, and **rejoins** after its restart.",
-                       name);
+        story_conclude(
+            run, EDIT__VERDICT__SAFE, TONE_CONTROL, "detected, then back|back", "%s %s.", names,
+            is_one ? "is declared dead after its crash, and **rejoins** after its restart"
+                   : "are declared dead after their crashes, and **rejoin** later");
     else if (s->suspected)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_DATA, "suspicion cleared|cleared",
-                       "%s is suspected, but **the suspicion is cleared** in time.", name);
+                       "%s %s cleared** in time.", names,
+                       is_one ? "is suspected, but **the suspicion is"
+                              : "are suspected, but **the suspicions are");
     else if (s->helped)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_REQUEST, "helper gets through|helper",
                        "A ping to %s gets no ack in time, but **a helper reaches %s.**", name,

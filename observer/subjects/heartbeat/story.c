@@ -1,7 +1,7 @@
 /* Draws the heartbeats, the monitor's opinion and the first server's silence. A figure needs the
  * setting report_timeout for the silence, and `shows: [numbers]` labels every heartbeat.
- * `detection-time` draws the time from a crash to its suspicion. With `sentence-only`, the page
- * does not call a run safe or stalled. */
+ * `detection-time` draws the time from a crash to its suspicion. With `worst-case`, the
+ * sentence gives the worst-case detection time of a fixed timeout. */
 #include "subjects/heartbeat/story.h"
 
 #include "check/checker.h"
@@ -189,4 +189,21 @@ static void tell(struct story_run *run)
  * reader has lost or delayed, so no run is unsafe. */
 static const char *const harms[] = {NULL};
 
-const struct story heartbeat_story = {.harms = harms, .tell = tell};
+static const char *const parts[] = {"numbers", "detection-time", "worst-case", NULL};
+static const char *const facts[] = {"false-positive",
+                                    "by-loss",
+                                    "by-delay",
+                                    "by-partition",
+                                    "by-pause",
+                                    "by-paused-monitor",
+                                    "detected",
+                                    "detected-within-#",
+                                    "worst-case-within-#",
+                                    "slower-than-timeout",
+                                    "missed-crash",
+                                    "restart-reported",
+                                    "false-restart",
+                                    "adaptive",
+                                    NULL};
+
+const struct story heartbeat_story = {.harms = harms, .parts = parts, .facts = facts, .tell = tell};

@@ -17,6 +17,7 @@
 
 /* What became of a crash, from the best case to the worst. */
 enum fate { NO_CRASH, ALREADY_SUSPECTED, DETECTED, RESTART_REPORTED, MISSED, NEVER_SUSPECTED };
+enum { FATES = NEVER_SUSPECTED + 1 };
 
 struct crash {
     enum fate fate;
@@ -32,9 +33,11 @@ struct crash {
 struct tally {
     struct crash worst;
     size_t n_crashes, n_mistakes;
-    size_t n_missed;   /* The crashes that caused no suspicion. */
+    size_t n_by_fate[FATES];
+    uint32_t crashed;
+    uint32_t outcasts; /* The restarted or wronged servers that are still suspected at the end. */
     uint32_t wronged;  /* The servers that were wrongly suspected. */
-    double mistake_ms; /* The length of the last false positive, without any downtime. */
+    double mistake_ms; /* The last false positive's length, or NAN if it spans a restart. */
     const char *cause; /* Of the last false positive. */
     uint32_t falsely_restarted;
 };
@@ -207,6 +210,24 @@ static const char *explain_mistake(struct story_run *run, const struct watch *w,
     return story_text(run, "%s%sthe timeout expires", why, *why ? ", so " : "");
 }
 
+static bool stays_down(const struct story_run *run, const struct watch *w)
+{
+    const Edit__Fault *outage = plan_outage_at(run->plan, w->server, INFINITY);
+    return outage && fault_kind_of(outage) == FAULT_CRASH;
+}
+
+/* A crash makes the suspicion right, but a restart makes it wrong again. */
+static double measure_mistake(const struct story_run *run, const struct watch *w,
+                              const struct suspicion *s)
+{
+    const Edit__Fault *outage = plan_outage_at(run->plan, w->server, s->from);
+    const double crash = plan_next_crash(run->plan, w->server, s->from);
+    if ((outage && fault_kind_of(outage) == FAULT_CRASH) ||
+        heartbeat_restart_after(run->plan, w->server, crash) < s->to)
+        return NAN;
+    return fmin(s->to, crash) - s->from;
+}
+
 static void tally_server(struct story_run *run, const struct watch *w, struct tally *t)
 {
     for (double at = -INFINITY; isfinite(at = crash_after(run, w, at));) {
@@ -214,18 +235,21 @@ static void tally_server(struct story_run *run, const struct watch *w, struct ta
         if (c.fate == DETECTED && story_shows(run, "detection-time"))
             draw_detection(run, &c);
         t->n_crashes++;
-        t->n_missed += c.fate >= RESTART_REPORTED;
+        t->n_by_fate[c.fate]++;
+        t->crashed |= 1U << w->server;
         if (c.fate > t->worst.fate || (c.fate == t->worst.fate && c.took > t->worst.took))
             t->worst = c;
     }
     for (size_t i = 0; i < w->n_suspicions; i++) {
         const struct suspicion *s = &w->suspicions[i];
+        const bool is_lasting = isinf(s->to) && !stays_down(run, w);
+        t->outcasts |= (uint32_t)is_lasting << w->server;
         if (!is_mistake(run, w, s))
             continue;
         t->cause = explain_mistake(run, w, s->from);
         t->n_mistakes++;
         t->wronged |= 1U << w->server;
-        t->mistake_ms = fmin(s->to, plan_next_crash(run->plan, w->server, s->from)) - s->from;
+        t->mistake_ms = is_lasting ? (double)INFINITY : measure_mistake(run, w, s);
         story_ring(run, MONITOR, s->from);
     }
     for (size_t i = 0; i < w->n_beats; i++)
@@ -235,31 +259,52 @@ static void tally_server(struct story_run *run, const struct watch *w, struct ta
 
 /* --- the sentence --- */
 
-static const char *describe_mistakes(const struct story_run *run, const struct tally *t)
+static const char *describe_extent(const struct story_run *run, const struct tally *t)
 {
-    const char *extent = t->n_mistakes > 2      ? story_text(run, "%zu times", t->n_mistakes)
-                         : t->n_mistakes == 2   ? "twice"
-                         : isinf(t->mistake_ms) ? "for good"
-                         : t->mistake_ms < 1
-                             ? "for an instant"
-                             : story_text(run, "for %s", story_ms(run, t->mistake_ms));
-    return story_text(run, "**wrongly suspects** %s %s", story_names(run, t->wronged), extent);
+    if (t->wronged & (t->wronged - 1))
+        return "";
+    if (t->n_mistakes > 1)
+        return t->n_mistakes == 2 ? " twice" : story_text(run, " %zu times", t->n_mistakes);
+    if (!isfinite(t->mistake_ms))
+        return isinf(t->mistake_ms) ? " for good" : "";
+    return t->mistake_ms < 1 ? " for an instant"
+                             : story_text(run, " for %s", story_ms(run, t->mistake_ms));
+}
+
+/* Gives the number of crashes that had the worst fate, but no detail of any of them. */
+static const char *describe_crashes(const struct story_run *run, const struct tally *t,
+                                    const char *bold)
+{
+    const size_t n = t->n_by_fate[t->worst.fate];
+    const size_t missed = t->n_crashes - t->n_by_fate[DETECTED] - t->n_by_fate[ALREADY_SUSPECTED];
+    const char *some = missed == 1 ? "one of the" : story_number(run, missed);
+    if (t->worst.fate == ALREADY_SUSPECTED)
+        return story_text(run, "%salready suspects%s %s when each crash happens", bold, bold,
+                          story_names(run, t->crashed));
+    if (t->worst.fate == DETECTED && n < t->n_crashes)
+        return story_text(run, "%sdetects %s crash%s,%s and the rest happen during a suspicion",
+                          bold, story_number(run, n), n == 1 ? "" : "es", bold);
+    if (t->worst.fate == DETECTED)
+        return story_text(run, "%sdetects %s crashes,%s each within %s", bold,
+                          n == 2 ? "both" : story_text(run, "all %s", story_number(run, n)), bold,
+                          story_ms(run, t->worst.took));
+    if (t->worst.fate == RESTART_REPORTED)
+        return story_text(run, "misses %s crashes, but %sreports a restart%s", some, bold, bold);
+    return story_text(run, "%smisses%s %s crashes", bold, bold, some);
 }
 
 static const char *describe_crash(const struct story_run *run, const struct tally *t, bool is_main)
 {
     const struct crash *c = &t->worst;
     const char *bold = is_main ? "**" : "", *name = story_name(run, c->server);
-    const char *crash = t->n_crashes > 1 ? "one of the crashes" : "the crash";
+    if (t->n_crashes > 1)
+        return describe_crashes(run, t, bold);
     if (c->fate == ALREADY_SUSPECTED)
-        return story_text(run, "%salready suspects%s %s when %s happens", bold, bold, name, crash);
-    if (c->fate == RESTART_REPORTED && t->n_missed > 1)
-        return story_text(run, "misses %s crashes, but %sreports a restart%s",
-                          t->n_missed == 2 ? "two" : "several", bold, bold);
+        return story_text(run, "%salready suspects%s %s when the crash happens", bold, bold, name);
     if (c->fate == RESTART_REPORTED)
-        return story_text(run, "misses %s, but %sreports the restart%s", crash, bold, bold);
+        return story_text(run, "misses the crash, but %sreports the restart%s", bold, bold);
     if (c->fate != DETECTED)
-        return story_text(run, "%snever notices%s %s", bold, bold, crash);
+        return story_text(run, "%snever notices%s the crash", bold, bold);
     const char *remark = c->relapses ? ", but an old heartbeat ends the suspicion"
                          : c->wavers ? ". An earlier suspicion does not last"
                          : c->at + c->took > c->restart
@@ -268,7 +313,7 @@ static const char *describe_crash(const struct story_run *run, const struct tall
     const char *onset =
         c->silencer ? story_text(run, ". The silence began before the crash, with %s", c->silencer)
                     : "";
-    return story_text(run, "%sdetects %s%s after %s%s%s", bold, crash, bold, story_ms(run, c->took),
+    return story_text(run, "%sdetects the crash%s after %s%s%s", bold, bold, story_ms(run, c->took),
                       remark, onset);
 }
 
@@ -280,11 +325,52 @@ static bool spares_monitor(const Edit__Plan *plan)
     return true;
 }
 
+static bool is_adaptive(const struct story_run *run)
+{
+    const char *detector = story_setting(run, "detector");
+    return detector && strcmp(detector, "fixed") != 0;
+}
+
+/* Returns the longest timeout plus the longest flight, or 0 if the timeout is not reported. */
+static double worst_case_ms(const struct story_run *run, const struct watch *w)
+{
+    double timeout = 0;
+    for (size_t i = 0; i < w->n_beats; i++)
+        timeout = fmax(timeout, w->beats[i].timeout);
+    return timeout > 0 ? timeout + run->figure->latency_ms + run->figure->jitter_ms : 0;
+}
+
+/* The formula holds only for a fixed timeout, without delays or a stopped monitor. */
+static bool shows_worst_case(const struct story_run *run)
+{
+    for (size_t i = 0; i < run->plan->n_faults; i++)
+        if (fault_kind_of(run->plan->faults[i]) == FAULT_DELAY)
+            return false;
+    return story_shows(run, "worst-case") && !is_adaptive(run) && spares_monitor(run->plan);
+}
+
+/* Returns a further sentence with a space before it, or "". */
+static const char *describe_ending(const struct story_run *run, const struct watch *w,
+                                   const struct tally *t)
+{
+    const bool has_said_for_good =
+        t->n_mistakes == 1 && t->outcasts == t->wronged && isinf(t->mistake_ms);
+    if (t->outcasts && !has_said_for_good)
+        return story_text(run, " It still suspects %s at the end%s.", story_names(run, t->outcasts),
+                          t->outcasts & ~t->crashed ? "" : ", despite the restart");
+    const bool is_plain =
+        t->n_crashes == 0 || (t->n_crashes == 1 && t->worst.fate == DETECTED && !t->worst.silencer);
+    if (t->n_mistakes || !is_plain || !shows_worst_case(run) || worst_case_ms(run, w) == 0)
+        return "";
+    return story_text(run, " The worst-case detection time is %s.",
+                      story_ms(run, worst_case_ms(run, w)));
+}
+
 static const char *describe_calm(const struct story_run *run, const struct watch *w)
 {
     if (run->figure->n_lanes > FIRST_SERVER)
         return "**suspects nobody**";
-    const bool is_measured = w->n_beats > 1 && spares_monitor(run->plan);
+    const bool is_measured = w->n_beats > 1 && spares_monitor(run->plan) && !shows_worst_case(run);
     double longest = 0;
     for (size_t i = 1; i < w->n_beats; i++)
         longest = w->beats[i].at > 0 ? fmax(longest, w->beats[i].at - w->beats[i - 1].at) : longest;
@@ -306,22 +392,16 @@ static void add_limit_facts(struct story_run *run, const char *prefix, double ms
 
 static void add_facts(struct story_run *run, const struct watch *w, const struct tally *t)
 {
-    const Edit__Figure *figure = run->figure;
-    const char *detector = story_setting(run, "detector");
     story_fact(run, t->n_mistakes > 0, "false-positive");
     story_fact(run, t->falsely_restarted != 0, "false-restart");
     story_fact(run, t->worst.fate == MISSED, "missed-crash");
     story_fact(run, t->worst.fate == DETECTED, "detected");
-    story_fact(run, detector && strcmp(detector, "fixed") != 0, "adaptive");
+    story_fact(run, is_adaptive(run), "adaptive");
     story_fact(run, t->worst.fate == RESTART_REPORTED, "restart-reported");
     if (t->worst.fate == DETECTED)
         add_limit_facts(run, "detected-within-", t->worst.took);
-    double timeout = 0;
-    for (size_t i = 0; i < w->n_beats; i++)
-        timeout = fmax(timeout, w->beats[i].timeout);
-    if (timeout > 0)
-        add_limit_facts(run, "worst-case-within-",
-                        timeout + figure->latency_ms + figure->jitter_ms);
+    if (worst_case_ms(run, w) > 0)
+        add_limit_facts(run, "worst-case-within-", worst_case_ms(run, w));
 }
 
 void heartbeat_conclude(struct story_run *run, const struct watch *watches)
@@ -345,14 +425,15 @@ void heartbeat_conclude(struct story_run *run, const struct watch *watches)
     const char *labels = cases[fate].labels, *mistake = NULL;
     if (t.n_mistakes) {
         labels = "false positive|wrong";
-        mistake = describe_mistakes(run, &t);
+        mistake = story_text(run, "**wrongly suspects** %s%s", story_names(run, t.wronged),
+                             describe_extent(run, &t));
         story_cause(run, "%s%s.", t.n_mistakes > 1 ? "Before the last false positive, " : "",
                     t.cause);
     } else if (t.falsely_restarted) {
         labels = "false restart|wrong";
         mistake = "**reports a restart that never happened**";
         story_cause(run, "The monitor mistakes a reordered heartbeat for a restart.");
-    } else if (fate == MISSED && spares_monitor(run->plan)) {
+    } else if (fate == MISSED && t.n_crashes == 1 && spares_monitor(run->plan)) {
         story_cause(run, "The heartbeats resume before the timeout expires.");
     } else if (fate == NO_CRASH && !story_is_up_at_end(run, MONITOR)) {
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_IDLE, "monitor stopped|stopped",
@@ -366,6 +447,7 @@ void heartbeat_conclude(struct story_run *run, const struct watch *watches)
     const bool stalls = fate == NEVER_SUSPECTED;
     story_conclude(run, stalls ? EDIT__VERDICT__STALLED : EDIT__VERDICT__SAFE,
                    mistake && !stalls ? TONE_FAULT : cases[fate].tone,
-                   stalls ? cases[fate].labels : labels, "%s %s%s%s.", story_name(run, MONITOR),
-                   mistake ? mistake : "", mistake && *rest ? ". It " : "", rest);
+                   stalls ? cases[fate].labels : labels, "%s %s%s%s.%s", story_name(run, MONITOR),
+                   mistake ? mistake : "", mistake && *rest ? ". It " : "", rest,
+                   describe_ending(run, &watches[FIRST_SERVER], &t));
 }

@@ -164,15 +164,16 @@ static void draw_produce(struct partition *p, struct story_message *m, struct ka
     const int error = response ? response->topics.at->partitions.at->error : 0;
     if (!w || (m->request && !response))
         return;
-    w->is_rejected |= error == KAFKA_NOT_ENOUGH_REPLICAS;
+    const bool is_rejected = error == KAFKA_NOT_ENOUGH_REPLICAS;
+    w->is_rejected |= is_rejected;
     if (!response)
         story_arrow(m, EDIT__ARROW__WEIGHT__MAJOR, w->tone, w->value);
     else if (!error)
         story_arrow(m, EDIT__ARROW__WEIGHT__MAJOR, TONE_DATA,
                     story_text(p->run, "ack %s", w->value));
     else
-        story_arrow(m, EDIT__ARROW__WEIGHT__MINOR, TONE_VOTE,
-                    error == KAFKA_NOT_ENOUGH_REPLICAS ? "rejected" : "error");
+        story_arrow(m, is_rejected ? EDIT__ARROW__WEIGHT__MAJOR : EDIT__ARROW__WEIGHT__MINOR,
+                    TONE_VOTE, is_rejected ? "rejected" : "error");
 }
 
 /* A punctual Fetch is routine if it reports no progress, and so is a response without records. */
@@ -473,32 +474,63 @@ static bool is_available(const struct partition *p)
            plan_partition_at(run->figure, run->plan, p->leader, p->producer, run->now) < 0;
 }
 
-static void explain_stranded(struct partition *p)
+/* A record is stranded if its only copy is on a leader that has stopped for good. */
+static const char *count_stranded(struct partition *p)
 {
+    const Edit__Fault *outage = plan_outage_at(p->run->plan, p->leader, INFINITY);
+    const char *values = "";
+    unsigned count = 0;
     EACH_WRITE(p, w)
     {
         uint32_t holders = 0;
         for (uint32_t node = 1; node <= FIGURE_LANES_MAX; node++)
             holders |= count_in_log(&p->brokers[node], w) > 0 ? 1U << node : 0;
-        if (w->is_acknowledged && holders == 1U << p->leader)
-            story_cause(p->run, "The only copy of %s is in the log of %s.", w->value,
-                        story_name(p->run, p->leader));
+        if (!outage || !w->is_discarded || holders != 1U << p->leader)
+            continue;
+        values = join(p, values, w->value);
+        count++;
+        story_mark(p->run, EDIT__MARK__KIND__TOTAL, 0, fmax(outage->from_ms, w->discarded_at),
+                   TONE_VOTE, "%u|stranded", count);
     }
+    return count ? story_text(p->run, " Only %s has %s.", story_name(p->run, p->leader), values)
+                 : "";
+}
+
+/* Returns what is amiss in the leader's log, in sentences with a space before each, or "". */
+static const char *describe_log(struct partition *p)
+{
+    const struct broker *leader = &p->brokers[p->leader];
+    const char *repeated = "", *hidden = "", *text = "";
+    EACH_WRITE(p, w)
+    {
+        int64_t offset = 0;
+        while (offset < leader->end && leader->log[offset] != w)
+            offset++;
+        if (count_in_log(leader, w) > 1)
+            repeated = join(p, repeated, w->value);
+        if (w->is_discarded && offset >= leader->watermark)
+            hidden = join(p, hidden, w->value);
+    }
+    if (*repeated)
+        text = story_text(p->run, " The leader stores %s more than once.", repeated);
+    if (*hidden)
+        text = story_text(p->run,
+                          "%s Consumers cannot read %s, because the high watermark stays at %d.",
+                          text, hidden, (int)leader->watermark);
+    return text;
 }
 
 static void conclude_safe(struct partition *p, const struct write *w)
 {
     struct story_run *run = p->run;
-    const char *labels = "safe", *detail = "";
+    const char *labels = "safe", *detail = describe_log(p);
     enum tone tone = TONE_DATA;
-    if (w->is_acknowledged)
+    if (w->is_acknowledged && !*detail)
         detail = story_text(run, " The producer waits %s for the ack for %s.",
                             story_ms(run, w->discarded_at - w->sent_at), w->value);
     if (w->is_resent) {
         const char *sequel =
-            w->is_recognized ? " The leader recognizes it, and stores it only once."
-            : count_in_log(&p->brokers[p->leader], w) > 1 ? " The leader stores a duplicate."
-                                                          : "";
+            w->is_recognized ? " The leader recognizes it, and stores it only once." : "";
         labels =
             w->is_recognized ? "safe, retry recognized|recognized" : "safe after a retry|retry";
         tone = w->is_recognized ? TONE_BEAT : TONE_REQUEST;
@@ -535,12 +567,12 @@ static void conclude(struct partition *p)
     } else if (!is_available(p)) {
         story_conclude(
             run, EDIT__VERDICT__STALLED, TONE_VOTE, "unavailable|down",
-            "**No more writes are possible,** because the producer can reach no leader.");
-        explain_stranded(p);
+            "**No more writes are possible,** because the producer can reach no leader.%s",
+            count_stranded(p));
     } else if (*kept) {
         story_conclude(run, EDIT__VERDICT__STALLED, TONE_VOTE, "no ack",
-                       "No record is lost, but **%s %s never acknowledged.**", kept,
-                       strstr(kept, " and ") ? "are" : "is");
+                       "No record is lost, but **%s %s never acknowledged.**%s", kept,
+                       strstr(kept, " and ") ? "are" : "is", describe_log(p));
         if (is_rejected)
             story_cause(run, "The leader rejects writes while the ISR is below its minimum.");
     } else if (notable) {
@@ -577,10 +609,16 @@ static void tell(struct story_run *run)
 static const char *const harms[] = {"kafka/written", NULL};
 static const char *const others[] = {"producer", NULL};
 
+static const char *const parts[] = {"watermarks", "copies", "truncation", NULL};
+static const char *const facts[] = {"acknowledged-lost", "recognized", "two-copies", "rejected",
+                                    NULL};
+
 const struct story kafka_story = {.harms = harms,
                                   .others = others,
                                   .reads_recovery = true,
                                   .demands_durability = true,
                                   .omits_beside = true,
                                   .identify = kafka_story_identify,
+                                  .parts = parts,
+                                  .facts = facts,
                                   .tell = tell};

@@ -36,7 +36,7 @@ struct write {
     uint64_t lsn;
     struct accounts contents;
     const char *name, *short_name; /* NULL if it is not drawn. */
-    bool is_transfer;
+    bool is_transfer, is_erased;
     enum place place;
     double cached_at;
 };
@@ -50,6 +50,7 @@ struct database {
     double next_crash;  /* Or INFINITY. */
     uint64_t first_lsn; /* The picture counts LSNs from the end of the lead-in. */
     bool has_log, has_recovered;
+    bool was_redone[ACCOUNTS]; /* In any recovery. */
     int n_transfers, n_replies, n_erased, n_syncs;
     double last_reply;
 };
@@ -266,9 +267,14 @@ static void take_recovery(struct database *d, const Kv__RecoveryDone *done, doub
     d->memory = d->file;
     apply(&d->memory, &d->redone);
     d->has_recovered = true;
+    for (int i = X; i < ACCOUNTS; i++)
+        d->was_redone[i] |= d->redone.lsn[i] != 0;
     /* Every transfer lowers x, so x tells which transfers have survived. */
-    for (const struct write *w = d->writes; w < d->writes + d->n_writes; w++)
-        d->n_erased += w->is_transfer && w->contents.dollars[X] < d->memory.dollars[X];
+    d->n_erased = 0;
+    for (struct write *w = d->writes; w < d->writes + d->n_writes; w++) {
+        w->is_erased |= w->is_transfer && w->contents.dollars[X] < d->memory.dollars[X];
+        d->n_erased += w->is_erased;
+    }
 }
 
 /* The read at the end gives the checker its evidence, and confirms what the picture shows. */
@@ -335,7 +341,7 @@ static void conclude_unsafe(struct database *d)
 static void conclude_recovered(struct database *d)
 {
     struct story_run *run = d->run;
-    const bool redoes_x = d->redone.lsn[X], redoes_y = d->redone.lsn[Y];
+    const bool redoes_x = d->was_redone[X], redoes_y = d->was_redone[Y];
     const char *accounts = redoes_x && redoes_y ? "x and y" : redoes_x ? "x" : "y";
     const char *erased = d->n_erased == 1
                              ? "An unacknowledged transfer **is erased completely.**"
@@ -380,7 +386,11 @@ static void tell(struct story_run *run)
     }
     if (d.next_crash <= run->now)
         cut_power(&d);
-    if (run->violation)
+    /* The checker sees no harm if an outage makes the database miss the last read. */
+    const bool looks_harmed =
+        story_is_up_at_end(run, MEMORY) &&
+        (sum(&d.memory) != d.total || d.n_replies > d.n_transfers - d.n_erased);
+    if (run->violation || looks_harmed)
         conclude_unsafe(&d);
     else if (!story_is_up_at_end(run, MEMORY))
         story_conclude(run, EDIT__VERDICT__STALLED, TONE_IDLE, "no power|off",
@@ -393,4 +403,10 @@ static void tell(struct story_run *run)
 
 static const char *const harms[] = {"history/durability", "history/reads", NULL};
 
-const struct story kv_story = {.harms = harms, .reads_recovery = true, .tell = tell};
+static const char *const parts[] = {"checkpoints", "no-log", "one-process", NULL};
+static const char *const facts[] = {
+    "money-appears", "money-vanishes", "acknowledged-lost", "rolled-back",
+    "redo-x",        "redo-y",         "fsyncs-#",          NULL};
+
+const struct story kv_story = {
+    .harms = harms, .reads_recovery = true, .parts = parts, .facts = facts, .tell = tell};

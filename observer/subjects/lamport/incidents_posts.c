@@ -300,7 +300,7 @@ static void note_drop(struct tracker *t, struct chat_story *chat, struct tracked
     struct incident *fault = causes_newest(
         t, causes_of_drop(t, m->stamped.node, to, is_body ? "Post" : "Sequence", e->ordinal));
     if (fault)
-        fault->caused_failure = fault->changed = true;
+        fault->caused_failure = fault->was_decisive = fault->changed = true;
     evidence_record(t, OP(WRITE), post->sender, post->body.stamped.ns, false);
     update_posts(t, chat, NULL);
 }

@@ -167,10 +167,8 @@ static void draw_run(struct story_run *run, const struct story_event *a,
 
 static const struct story_event *find_ordinal(const struct story_run *run, uint64_t ordinal)
 {
-    STORY_EACH(run, e)
-    if (e->ordinal == ordinal && happened(e))
-        return e;
-    return NULL;
+    const struct story_event *e = story_find_event(run, ordinal);
+    return e && happened(e) ? e : NULL;
 }
 
 static const struct story_event *find_word(const struct story_run *run, Lamport__What what,
@@ -324,4 +322,20 @@ static const char *identify(const struct story_message *m, struct arena *pool)
 
 static const char *const harms[] = {"lamport/clock-condition", NULL};
 
-const struct story lamport_story = {.harms = harms, .identify = identify, .tell = tell};
+static const char *const parts[] = {"comparison", "vectors",  "hybrid", "call",
+                                    "merged-log", "operands", NULL};
+static const char *const facts[] = {"shipped-before-paid",
+                                    "received-before-sent",
+                                    "clock-goes-back",
+                                    "forgotten",
+                                    "ordered",
+                                    "concurrent",
+                                    "first-is-smaller",
+                                    "later-is-smaller",
+                                    "effect-sorts-first",
+                                    "counter-used",
+                                    "vector-#",
+                                    NULL};
+
+const struct story lamport_story = {
+    .harms = harms, .identify = identify, .parts = parts, .facts = facts, .tell = tell};

@@ -411,4 +411,9 @@ static void tell(struct story_run *run)
 
 static const char *const harms[] = {"paxos/agreement", NULL};
 
-const struct story paxos_story = {.harms = harms, .identify = identify, .tell = tell};
+static const char *const parts[] = {"disk", NULL};
+static const char *const facts[] = {"forgotten-promise", "forgotten-vote", "not-learned",
+                                    "chosen-by-adopter", "split",          NULL};
+
+const struct story paxos_story = {
+    .harms = harms, .identify = identify, .parts = parts, .facts = facts, .tell = tell};

@@ -331,4 +331,9 @@ static void tell(struct story_run *run)
 /* The protocol's own checks excuse what small quorums allow, but a figure must show it. */
 static const char *const harms[] = {"history/linearizable", NULL};
 
-const struct story quorum_story = {.harms = harms, .identify = identify, .tell = tell};
+static const char *const parts[] = {"latency", "quorums", NULL};
+static const char *const facts[] = {"stale", "back-in-time", "failed-write-read", "forgotten",
+                                    NULL};
+
+const struct story quorum_story = {
+    .harms = harms, .identify = identify, .parts = parts, .facts = facts, .tell = tell};

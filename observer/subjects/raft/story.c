@@ -1,6 +1,5 @@
-/* Follows each server's role, log and timer through the events, and draws them in its lane.
- * `shows` may list terms, timers, disk, heartbeats, commits, indexes, entry-terms, commit-index,
- * last-entries, and progress, which is the leader's nextIndex and matchIndex. */
+/* Follows each server's role, log and timer through the events, and draws them in its lane. The
+ * part `last-entries` labels each RequestVote, and `progress` is nextIndex and matchIndex. */
 #include "subjects/raft/story_state.h"
 
 #include "base/message.h"
@@ -22,13 +21,25 @@ static const void *unpack(const struct tale *t, const ProtobufCMessageDescriptor
     return message_unpack(type, bytes_of(packed.data, packed.len), t->run->pool);
 }
 
-static const Edit__Request *find_request(const struct tale *t, const char *part)
+static const char *text_of(const struct tale *t, ProtobufCBinaryData text)
+{
+    return story_text(t->run, "%.*s", (int)text.len, text.len ? (const char *)text.data : "");
+}
+
+static bool asks_for(const struct tale *t, const Edit__Request *request, const char *words)
+{
+    for (size_t i = 0; i < request->n_ask; i++)
+        if (strstr(POOL_JOIN(t->run->pool, " ", request->ask[i], " "), words))
+            return true;
+    return false;
+}
+
+static const Edit__Request *find_request(const struct tale *t, const char *words)
 {
     const Edit__Figure *figure = t->run->figure;
     for (size_t i = 0; i < figure->n_requests; i++)
-        for (size_t k = 0; k < figure->requests[i]->n_ask; k++)
-            if (strstr(POOL_JOIN(t->run->pool, " ", figure->requests[i]->ask[k], " "), part))
-                return figure->requests[i];
+        if (asks_for(t, figure->requests[i], words))
+            return figure->requests[i];
     return NULL;
 }
 
@@ -299,7 +310,8 @@ static void take_ballot(struct tale *t, const struct story_event *e, const Raft_
 static void take_election(struct tale *t, const struct story_event *e, const Raft__Elected *m)
 {
     struct tale_server *s = &t->servers[e->node];
-    const struct tale_moment election = {e->node, 0, e->at, m->term, s->log};
+    struct tale_moment election = {e->node, .at = e->at, .term = m->term, .entry = s->log};
+    election.is_unelected = 2 * m->n_granted <= t->run->figure->n_lanes;
     POOL_APPEND(t->run->pool, t, elections, election);
     s->role = TALE_LEADER;
     s->elected_at = e->at;
@@ -386,26 +398,26 @@ static void delete_entries(struct tale *t, const struct story_event *e, uint64_t
     s->log = tale_prefix(s->log, from - 1);
 }
 
+/* The first sale is final once its entry is committed, whether or not the buyer hears of it. A
+ * rival entry harms a customer only if that customer is told yes too. */
 static void draw_total(const struct tale *t, double at)
 {
-    const enum tone tone = t->n_sales > 1 ? TONE_FAULT : (t->n_sales ? TONE_DATA : TONE_IDLE);
-    story_mark(t->run, EDIT__MARK__KIND__TOTAL, 0, at, tone, "%zu|%s%s sold", t->n_sales, t->item,
-               t->n_sales == 1 ? "" : "s");
+    const int n = t->told_yes ? __builtin_popcount(t->told_yes) : t->first_sale != NULL;
+    const enum tone tone = n > 1 ? TONE_FAULT : (n ? TONE_DATA : TONE_IDLE);
+    story_mark(t->run, EDIT__MARK__KIND__TOTAL, 0, at, tone, "%d|%s%s sold", n, t->item,
+               n == 1 ? "" : "s");
 }
 
-/* A sale is final once its entry is committed, whether or not the buyer hears of it. */
-static void count_sale(struct tale *t, const struct story_event *e)
+static void note_sale(struct tale *t, const struct story_event *e)
 {
     const struct tale_server *s = &t->servers[e->node];
-    struct tale_moment sale = {e->node, .at = e->at};
+    const Edit__Request *buyer = NULL;
     for (const struct tale_entry *x = tale_prefix(s->log, s->commit); x; x = x->previous)
-        sale.entry = is_claim(t, x->request) ? x : sale.entry;
-    for (size_t i = 0; i < t->n_sales && sale.entry; i++)
-        if (t->sales[i].entry->request == sale.entry->request)
-            return;
-    if (!sale.entry)
+        buyer = is_claim(t, x->request) ? x->request : buyer;
+    t->has_rival_sale |= buyer && t->first_sale && buyer != t->first_sale;
+    if (!buyer || t->first_sale)
         return;
-    POOL_APPEND(t->run->pool, t, sales, sale);
+    t->first_sale = buyer;
     draw_total(t, e->at);
 }
 
@@ -419,8 +431,10 @@ static void take_commit(struct tale *t, const struct story_event *e, const Raft_
         if (!x)
             continue;
         struct tale_commit *known = tale_commit_of(t, x);
-        const struct tale_commit commit = {{e->node, 0, e->at, s->term, x},
-                                           .holders = holders_of(t, x)};
+        const struct tale_commit commit = {{e->node, .at = e->at, .term = s->term, .entry = x},
+                                           .holders = holders_of(t, x),
+                                           .is_inherited =
+                                               tale_prefix(s->log, m->index)->term < s->term};
         if (!known) {
             POOL_APPEND(t->run->pool, t, commits, commit);
         } else if (known->first.node != e->node && !known->is_shared) {
@@ -429,7 +443,7 @@ static void take_commit(struct tale *t, const struct story_event *e, const Raft_
         }
     }
     s->commit = m->index;
-    count_sale(t, e);
+    note_sale(t, e);
     if (is_news && m->counted && story_shows(t->run, "commits"))
         tale_stress_cause(t, e, TONE_DATA, "OK");
     else if (is_news && !m->counted && story_shows(t->run, "indexes"))
@@ -438,31 +452,42 @@ static void take_commit(struct tale *t, const struct story_event *e, const Raft_
 
 /* --- clients --- */
 
-static void take_request(struct tale *t, const struct story_event *e, const History__Invoke *m)
+/* Several clients can ask for the same thing, so the plan says whose request this is. */
+static const Edit__Request *find_caller(const struct tale *t, const struct story_event *e,
+                                        const History__Invoke *m)
 {
-    const History__Op *op = m->n_ops ? m->ops[0] : NULL;
-    const char *words =
-        op ? story_text(t->run, " %.*s %.*s%s", (int)op->key.len,
-                        op->key.len ? (const char *)op->key.data : "", (int)op->value.len,
-                        op->value.len ? (const char *)op->value.data : "", op->value.len ? " " : "")
-           : NULL;
-    const bool is_read = op && t->item && strcmp(op->f, "get") == 0;
-    if (is_read) {
-        words = story_text(t->run, " GET %s ", t->item);
-        t->read = find_request(t, words);
-        t->is_read_after_sale = t->told_yes;
-    }
-    t->servers[e->node].waiting[m->request % (PLAN_REQUESTS_MAX + 1)] =
-        words ? find_request(t, words) : NULL;
+    const History__Op *op = m->ops[0];
+    const bool is_get = m->n_ops == 1 && strcmp(op->f, "get") == 0;
+    const char *words = story_text(t->run, "%s %s ", is_get ? " GET" : "", text_of(t, op->key));
+    if (op->value.len)
+        words = story_text(t->run, "%s%s ", words, text_of(t, op->value));
+    const Edit__Request *latest = story_request_at(t->run, e->node, e->at);
+    return latest && asks_for(t, latest, words) ? latest : find_request(t, words);
 }
 
-static void take_read(struct tale *t, const struct story_event *e, const History__Op *op)
+static void take_request(struct tale *t, const struct story_event *e, const History__Invoke *m)
 {
-    t->read_result = op->absent ? "still for sale" : "sold";
-    t->is_read_stale = op->absent && t->is_read_after_sale;
+    const Edit__Request *request = m->n_ops ? find_caller(t, e, m) : NULL;
+    struct tale_call *call = request ? pool_alloc(t->run->pool, sizeof *call) : NULL;
+    t->servers[e->node].waiting[m->request % (PLAN_REQUESTS_MAX + 1)] = call;
+    if (!call)
+        return;
+    *call = (struct tale_call){request, e->node, .is_after_sale = t->told_yes};
+    call->reads_item = t->item && strcmp(m->ops[0]->f, "get") == 0 &&
+                       strcmp(text_of(t, m->ops[0]->key), t->item) == 0;
+    if (call->reads_item && !(t->read && t->read->is_stale))
+        t->read = call;
+}
+
+static void take_read(struct tale *t, const struct story_event *e, struct tale_call *read,
+                      const History__Op *op)
+{
+    read->result = op->absent ? "still for sale" : "sold";
+    read->is_stale = op->absent && read->is_after_sale;
+    t->read = read->is_stale && !t->read->is_stale ? read : t->read;
     story_mark(t->run, EDIT__MARK__KIND__ANSWER, e->node, e->at,
-               t->is_read_stale ? TONE_FAULT : TONE_IDLE, "%s: %s", tale_client(t->read),
-               t->read_result);
+               read->is_stale ? TONE_FAULT : TONE_IDLE, "%s: %s", tale_client(read->request),
+               read->result);
 }
 
 static bool has_applied(const struct tale_server *s, const Edit__Request *request)
@@ -477,19 +502,21 @@ static void take_answer(struct tale *t, const struct story_event *e, const Histo
 {
     struct story_run *run = t->run;
     const struct tale_server *s = &t->servers[e->node];
-    const Edit__Request *request = s->waiting[m->request % (PLAN_REQUESTS_MAX + 1)];
-    if (!request)
+    struct tale_call *call = s->waiting[m->request % (PLAN_REQUESTS_MAX + 1)];
+    if (!call)
         return;
+    const Edit__Request *request = call->request;
     const char *name = tale_client(request);
     const uint32_t bit = tale_request_bit(t, request);
     const bool is_ok = m->outcome == HISTORY__OUTCOME__OK, is_second = t->told_yes & ~bit;
-    if (request == t->read && is_ok && m->n_ops) {
-        take_read(t, e, m->ops[0]);
+    if (call->reads_item && is_ok && m->n_ops) {
+        take_read(t, e, call, m->ops[0]);
     } else if (is_claim(t, request) && is_ok) {
         story_mark(run, EDIT__MARK__KIND__ANSWER, e->node, e->at,
                    is_second ? TONE_FAULT : TONE_DATA, "%s gets the %s%s|%s gets it", name, t->item,
                    is_second ? " too" : "", name);
         t->told_yes |= bit;
+        draw_total(t, e->at);
     } else if (is_claim(t, request) && has_applied(s, request)) {
         story_mark(run, EDIT__MARK__KIND__ANSWER, e->node, e->at, TONE_IDLE, "%s: sold out", name);
         t->told_no |= bit;
@@ -621,4 +648,12 @@ static void tell(struct story_run *run)
 static const char *const harms[] = {"raft/election-safety", "raft/leader-completeness",
                                     "raft/state-machine-safety", NULL};
 
-const struct story raft_story = {.harms = harms, .identify = tale_identify, .tell = tell};
+static const char *const parts[] = {"terms",        "timers",   "disk",        "heartbeats",
+                                    "commits",      "indexes",  "entry-terms", "commit-index",
+                                    "last-entries", "progress", NULL};
+static const char *const facts[] = {"two-leaders",  "sold-twice", "sold",      "buyer-not-told",
+                                    "overwritten",  "deposed",    "no-leader", "one-round-trip",
+                                    "copy-missing", NULL};
+
+const struct story raft_story = {
+    .harms = harms, .identify = tale_identify, .parts = parts, .facts = facts, .tell = tell};

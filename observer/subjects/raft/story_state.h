@@ -1,9 +1,7 @@
 /* What the story of an editable Raft run knows. story.c follows the servers and draws their lanes,
  * story_arrows.c draws their messages, and story_verdict.c reads the verdict from the same state.
  *
- * A request such as SET ticket Amy NX is a claim, and the first claim in a log buys the item. A
- * figure's `shows` can list terms, timers, heartbeats, disk, commits, entry-terms, indexes,
- * commit-index, last-entries for RequestVote, and progress for nextIndex and matchIndex. */
+ * A request such as SET ticket Amy NX is a claim, and the first claim in a log buys the item. */
 #ifndef ORRERY_RAFT_STORY_STATE_H
 #define ORRERY_RAFT_STORY_STATE_H
 
@@ -27,6 +25,14 @@ struct tale_follower { /* What a leader knows about a follower. */
     bool is_greeted;
 };
 
+struct tale_call { /* One of the figure's requests, as a server has received it. */
+    const Edit__Request *request;
+    uint32_t node;
+    /* A read of the item is stale if it misses a sale that was acknowledged before it began. */
+    bool reads_item, is_after_sale, is_stale;
+    const char *result; /* Of such a read, or NULL until it is answered. */
+};
+
 struct tale_server {
     enum tale_role role;
     uint64_t term, commit;
@@ -40,7 +46,7 @@ struct tale_server {
     uint64_t unconfirmed;           /* The index of a drawn entry that still needs its OK, or 0. */
     bool has_changed;
     struct tale_follower followers[FIGURE_LANES_MAX + 1];
-    const Edit__Request *waiting[PLAN_REQUESTS_MAX + 1]; /* A ring, by the request's number. */
+    struct tale_call *waiting[PLAN_REQUESTS_MAX + 1]; /* A ring, by the request's number. */
 };
 
 struct tale_moment { /* `node` is 0 if it never came. */
@@ -48,13 +54,15 @@ struct tale_moment { /* `node` is 0 if it never came. */
     double at;
     uint64_t term;
     const struct tale_entry *entry;
+    bool is_unelected; /* A leader has taken over without the votes of a majority. */
 };
 
 struct tale_commit {
     struct tale_moment first;
-    uint32_t holders; /* The set of servers that stored the entry at that moment. */
-    uint32_t heir;    /* A later leader that was the next server to know it as committed. */
-    bool is_shared;   /* Another server knows it as committed. */
+    uint32_t holders;  /* The set of servers that stored the entry at that moment. */
+    uint32_t heir;     /* A later leader that was the next server to know it as committed. */
+    bool is_inherited; /* It was committed without an entry from the leader's own term. */
+    bool is_shared;    /* Another server knows it as committed. */
 };
 
 struct tale {
@@ -63,18 +71,18 @@ struct tale {
     bool is_leaderless;
     uint64_t setup_end;
     struct tale_server servers[FIGURE_LANES_MAX + 1];
-    struct tale_moment *elections, *sales, *on_majority;
+    struct tale_moment *elections, *on_majority;
     struct tale_commit *commits;
-    size_t n_elections, n_sales, n_on_majority, n_commits, n_depositions;
-    uint32_t told_yes, told_no; /* Sets of the figure's requests. */
+    size_t n_elections, n_on_majority, n_commits, n_depositions;
+    const Edit__Request *first_sale; /* The first claim that was committed, or NULL. */
+    bool has_rival_sale;             /* A committed log has begun with another claim. */
+    uint32_t told_yes, told_no;      /* Sets of the figure's requests. */
     /* The first of each kind in the picture. `other` is the candidate, or the message's sender. */
     struct tale_moment second_vote, forgetting, refusal, rejection, deposition, failed_pre_vote;
     struct tale_moment split_vote;
-    /* A figure can have one request that reads the item, and its verdict is then about that read.
-     * The read is stale if it misses a sale that was acknowledged before it began. */
-    const Edit__Request *read;
-    const char *read_result; /* Or NULL until it is answered. */
-    bool is_read_after_sale, is_read_stale;
+    /* If any request reads the item, the verdict is about the first stale read, or the last read.
+     */
+    const struct tale_call *read;
 };
 
 /* NOLINTNEXTLINE(bugprone-macro-parentheses) */

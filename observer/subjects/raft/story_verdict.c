@@ -15,6 +15,12 @@ static const char *entry_text(const struct tale *t, const struct tale_entry *ent
                           : story_text(t->run, "an entry from term %u", (unsigned)entry->term);
 }
 
+static const char *describe_victory(const struct tale *t, const struct tale_moment *election)
+{
+    return story_text(t->run, "%s term %u", election->is_unelected ? "takes over in" : "wins",
+                      (unsigned)election->term);
+}
+
 /* --- unsafe runs. Each of the first three functions returns a sentence, or NULL. --- */
 
 static const char *tell_two_leaders(const struct tale *t)
@@ -29,15 +35,14 @@ static const char *tell_two_leaders(const struct tale *t)
                             name(t, t->forgetting.node), name(t, t->forgetting.other));
             else if (t->second_vote.node && t->second_vote.term == a->term)
                 story_cause(run, "%s votes twice in one term.", name(t, t->second_vote.node));
-            else
+            else if (b->is_unelected && a->node != b->node)
                 story_cause(run, "%s has not heard of %s's term when it takes over.",
                             name(t, b->node), name(t, a->node));
             story_fact(run, true, "two-leaders");
             story_ring(run, a->node, a->at);
             story_ring(run, b->node, b->at);
             if (a->node == b->node)
-                return story_text(run, "%s wins term %u twice.", name(t, a->node),
-                                  (unsigned)a->term);
+                return story_text(run, "%s %s twice.", name(t, a->node), describe_victory(t, b));
             return story_text(run, "%s both lead term %u.",
                               story_names(run, 1U << a->node | 1U << b->node), (unsigned)a->term);
         }
@@ -62,14 +67,16 @@ static const char *tell_lost_entry(const struct tale *t)
     if (!tale_is_majority(t, lost->holders))
         story_cause(run, "Only %s had %s when it was committed.", story_names(run, lost->holders),
                     entry);
-    else if (lost->first.entry->term < lost->first.term)
+    else if (winner->is_unelected)
+        story_cause(run, "%s was on a majority, but %s does not wait for votes.", entry,
+                    name(t, winner->node));
+    else if (lost->is_inherited)
         story_cause(run, "%s was on a majority, but it kept its old term.", entry);
     else
         story_cause(run, "%s was on a majority, but the voters let %s win without it.", entry,
                     name(t, winner->node));
-    return story_text(run, "%s commits %s, but %s wins term %u without it.",
-                      name(t, lost->first.node), entry, name(t, winner->node),
-                      (unsigned)winner->term);
+    return story_text(run, "%s commits %s, but %s %s without it.", name(t, lost->first.node), entry,
+                      name(t, winner->node), describe_victory(t, winner));
 }
 
 static const char *tell_disagreement(const struct tale *t)
@@ -81,10 +88,12 @@ static const char *tell_disagreement(const struct tale *t)
             const char *both = story_names(t->run, 1U << a->first.node | 1U << b->first.node);
             if (t->is_leaderless)
                 return story_text(t->run, "%s put the requests in different orders.", both);
-            story_cause(t->run, "%s treats %s as committed, although it differs from %s.",
-                        name(t, b->first.node), entry_text(t, b->first.entry),
-                        entry_text(t, a->first.entry));
-            return story_text(t->run, "%s apply different entries at the same index.", both);
+            if (a->first.entry->request != b->first.entry->request)
+                story_cause(t->run, "%s treats %s as committed, although it differs from %s.",
+                            name(t, b->first.node), entry_text(t, b->first.entry),
+                            entry_text(t, a->first.entry));
+            return story_text(t->run, "%s %s different entries at the same index.", both,
+                              a->first.node == b->first.node ? "applies" : "apply");
         }
     return NULL;
 }
@@ -95,11 +104,14 @@ static void conclude_unsafe(const struct tale *t)
     const char *twins = tell_two_leaders(t), *lost = twins ? NULL : tell_lost_entry(t);
     const char *how = twins ? twins : (lost ? lost : tell_disagreement(t));
     how = how ? how : "The servers disagree about the committed entries.";
-    story_fact(run, t->n_sales > 1, "sold-twice");
-    if (t->n_sales > 1)
+    const int buyers = __builtin_popcount(t->told_yes);
+    /* Hand-ins from the first edition have earned their points with any rival sale. */
+    const bool is_hand_in = run->plan->edition == PLAN_FIRST_EDITION;
+    story_fact(run, buyers > 1 || (is_hand_in && t->has_rival_sale), "sold-twice");
+    if (buyers > 1)
         story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT, "sold twice|twice",
                        "%s **The %s is sold %s.**", how, t->item,
-                       t->n_sales > 2 ? story_text(run, "%zu times", t->n_sales) : "twice");
+                       buyers > 2 ? story_text(run, "%d times", buyers) : "twice");
     else if (twins)
         story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT, "two leaders|two",
                        "%s **Election safety is violated.**", how);
@@ -168,9 +180,7 @@ static const char *tell_opening(const struct tale *t, uint32_t leader)
                           name(t, t->failed_pre_vote.other), name(t, leader));
     if (!won)
         return "";
-    const bool is_unelected = plan_has_flaw(run->figure, run->plan, "elect-alone");
-    const char *verb =
-        story_text(run, "%s term %u", is_unelected ? "takes over in" : "wins", (unsigned)won->term);
+    const char *verb = describe_victory(t, won);
     const char *wins = story_text(run, "%s %s", name(t, leader), verb);
     const struct tale_moment *d = &t->deposition;
     if (d->node && d->at < won->at && !(had_leader(t, d->term) && had_leader(t, d->term - 1)))
@@ -212,7 +222,7 @@ static bool conclude_uncommitted(const struct tale *t, uint32_t leader, const ch
 static void conclude_sale(const struct tale *t, const char *opening)
 {
     struct story_run *run = t->run;
-    const Edit__Request *buyer = t->sales[0].entry->request;
+    const Edit__Request *buyer = t->first_sale;
     const char *who = tale_client(buyer), *rest = ".**";
     const char *labels = story_text(run, "%s's %s|%s", who, t->item, who);
     const bool is_told = t->told_yes & tale_request_bit(t, buyer);
@@ -227,26 +237,31 @@ static void conclude_sale(const struct tale *t, const char *opening)
                        "%s**%s gets the %s%s", opening, who, t->item, rest);
     else
         story_conclude(run, EDIT__VERDICT__SAFE, tale_tone(t, buyer), labels,
-                       "%s**The %s is %s's,** but %s gets no answer.", opening, t->item, who, who);
+                       "%s**The %s is %s's,** but %s is never told so.", opening, t->item, who,
+                       who);
 }
 
 static void conclude_read(const struct tale *t)
 {
     struct story_run *run = t->run;
-    const char *reader = tale_client(t->read);
-    if (t->is_read_stale)
+    const struct tale_call *read = t->read;
+    const char *reader = tale_client(read->request);
+    const bool is_deserted = t->servers[read->node].role == TALE_LEADER &&
+                             story_is_up_at_end(run, read->node) &&
+                             !tale_is_majority(t, companions(t, read->node));
+    if (read->is_stale)
         story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT, "stale read|stale",
                        "%s asks after the sale is acknowledged, but hears that the %s is still for "
                        "sale. **The read is stale.**",
                        reader, t->item);
-    else if (!t->read_result)
+    else if (!read->result)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_BEAT, "no answer|none",
-                       "**%s gets no answer** from %s, which cannot confirm that it still leads.",
-                       reader, name(t, t->read->node));
-    else if (t->is_read_after_sale)
+                       "**%s gets no answer** from %s%s.", reader, name(t, read->node),
+                       is_deserted ? ", which cannot confirm that it still leads" : "");
+    else if (read->is_after_sale)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_DATA, "sees the sale|sold",
                        "**%s hears that the %s is sold.**", reader, t->item);
-    else if (strcmp(t->read_result, "sold") == 0)
+    else if (strcmp(read->result, "sold") == 0)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_DATA, "sees the sale|sold",
                        "**%s hears that the %s is sold.** The sale is committed, although it has "
                        "not been acknowledged when %s asks.",
@@ -255,7 +270,7 @@ static void conclude_read(const struct tale *t)
         story_conclude(run, EDIT__VERDICT__SAFE, TONE_REQUEST, "before the sale|early",
                        "**%s hears “%s”,** which is allowed, because no sale has been "
                        "acknowledged when %s asks.",
-                       reader, t->read_result, reader);
+                       reader, read->result, reader);
 }
 
 /* With one broken link, every server can still reach a majority, so no leader needs replacing.
@@ -289,7 +304,7 @@ static bool conclude_disrupted(const struct tale *t)
 
 static void conclude_safe(const struct tale *t, const char *opening)
 {
-    if (t->n_sales)
+    if (t->first_sale)
         conclude_sale(t, opening);
     else if (t->item)
         story_conclude(t->run, EDIT__VERDICT__SAFE, TONE_BEAT, "unsold",
@@ -342,9 +357,10 @@ void tale_conclude(const struct tale *t)
             leader = node;
     }
     add_commit_facts(t);
-    if (t->read) {
+    const bool is_unsafe = run->violation || t->has_rival_sale;
+    if (t->read && (t->read->is_stale || !is_unsafe)) {
         conclude_read(t);
-    } else if (run->violation || t->n_sales > 1) {
+    } else if (is_unsafe) {
         conclude_unsafe(t);
     } else if (conclude_disrupted(t)) {
         return;

@@ -324,4 +324,8 @@ static void tell(struct story_run *run)
 
 static const char *const harms[] = {"rpc/at-most-once", "rpc/stored", NULL};
 
-const struct story rpc_story = {.harms = harms, .tell = tell};
+static const char *const parts[] = {"table", NULL};
+static const char *const facts[] = {"duplicate",  "order-lost", "stored", "stored-later",
+                                    "not-stored", "unanswered", NULL};
+
+const struct story rpc_story = {.harms = harms, .parts = parts, .facts = facts, .tell = tell};

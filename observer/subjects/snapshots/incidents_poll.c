@@ -31,7 +31,7 @@ static void note_loss(struct tracker *t, node_set banks, struct causes causes)
     causes_merge(&poll->causes, causes);
     struct incident *fault = causes_newest(t, causes);
     if (fault)
-        fault->caused_failure = fault->changed = true;
+        fault->caused_failure = fault->was_decisive = fault->changed = true;
     update_state(t);
 }
 

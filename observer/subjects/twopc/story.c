@@ -197,6 +197,11 @@ static const char *describe_decision(struct ledger *l, struct txn *txn, const st
         txn->decision = m;
         txn->decided_at = e->at;
     }
+    const bool is_undecided = txn->is_resumed && m->why == TWOPC__REASON__NO_RECORD;
+    txn->is_resumed = false;
+    txn->was_undecided |= is_undecided;
+    if (is_undecided)
+        return "finds its list of banks but no decision: abort|no decision: abort|abort";
     txn->was_found_in_log |= m->why == TWOPC__REASON__IN_LOG;
     if (m->why == TWOPC__REASON__IN_LOG)
         return story_text(l->run, "finds its %s record|finds %s|%s", verb, verb, verb);
@@ -428,8 +433,10 @@ static void draw_recovery(struct ledger *l, const struct story_event *e, const T
     for (size_t i = 0; i < l->n_txns; i++) {
         struct txn *txn = l->txns[i];
         struct part *part = &txn->parts[e->node];
+        if (txn->coordinator == e->node)
+            txn->is_resumed = lists(m->decided, m->n_decided, txn->id);
         if (txn->coordinator == e->node && !txn->has_ended) {
-            txn->is_forgotten = !lists(m->decided, m->n_decided, txn->id);
+            txn->is_forgotten = !txn->is_resumed;
             if (txn->is_forgotten && !txn->is_local)
                 state = story_text(l->run, "has no record of the %s|no record", txn->noun);
         }
@@ -557,4 +564,22 @@ static void tell(struct story_run *run)
 
 static const char *const harms[] = {"twopc/alike", NULL};
 
-const struct story twopc_story = {.harms = harms, .identify = identify, .tell = tell};
+static const char *const parts[] = {"locks", "records", "blocking", NULL};
+static const char *const facts[] = {"commits",
+                                    "aborts",
+                                    "disagree",
+                                    "vanishes",
+                                    "appears",
+                                    "guessed-commit",
+                                    "guessed-abort",
+                                    "several-blocked",
+                                    "blocked-although-repaired",
+                                    "insufficient-funds",
+                                    "aborts-despite-yes",
+                                    "participant-timeout",
+                                    "lock-wait",
+                                    "logged-not-sent",
+                                    NULL};
+
+const struct story twopc_story = {
+    .harms = harms, .identify = identify, .parts = parts, .facts = facts, .tell = tell};

@@ -35,7 +35,9 @@ struct txn {
     const History__Invoke *request; /* It is NULL if several requests make up the transaction. */
     const char *noun, *client, *answer;
     bool is_local, one_phase, has_ended, has_end_record, is_forgotten, was_found_in_log;
-    bool is_split; /* At some moment, it was committed at one node and undone at another. */
+    bool is_resumed;    /* The restarted coordinator has found it in its log, and must act on it. */
+    bool was_undecided; /* That log had only the list of banks, which presumed commit writes. */
+    bool is_split;      /* At some moment, it was committed at one node and undone at another. */
     /* These are sets of nodes. A bank gives up before its vote, and guesses after it. */
     uint32_t ever_committed, ever_undone, overdrawn, gave_up, guessed, asked, recovered, waited;
     uint32_t gave_up_first;         /* The banks that gave up before there was a decision. */

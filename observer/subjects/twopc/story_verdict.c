@@ -202,7 +202,10 @@ static const char *reason_to_abort(const struct ledger *l, const struct txn *txn
     const char *bank = story_name(run, node), *coordinator = story_name(run, txn->coordinator);
     if (!m || m->why == TWOPC__REASON__NO_RECORD) {
         const uint32_t quitter = first_of(txn->gave_up);
-        if (txn->is_forgotten && !txn->is_local)
+        if (txn->was_undecided)
+            return story_text(run, "%s restarts and finds its list of banks but no decision",
+                              coordinator);
+        if (txn->is_forgotten && !txn->is_local && (m || !quitter))
             return story_text(run, "%s restarts with no record of a decision", coordinator);
         return quitter ? story_text(run, "%s times out before voting", story_name(run, quitter))
                        : NULL;

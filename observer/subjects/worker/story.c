@@ -14,6 +14,7 @@ struct order {
     char *name;
     unsigned bills;   /* How many the consumer has received. */
     unsigned rereads; /* How often it has received one of them again. */
+    unsigned takes;   /* How often a worker has processed it. */
     uint32_t workers; /* A bit for each node that has processed it. */
 };
 
@@ -233,6 +234,7 @@ static void take_order(struct pipeline *p, const struct story_event *e, struct o
 {
     const Writer__Named *identity = p->identity[e->node];
     story_fact(p->run, order->workers, "reprocessed");
+    order->takes++;
     order->workers |= 1U << e->node;
     if (identity && story_shows(p->run, "epochs"))
         story_enter(p->run, e->node, e->at, TONE_REQUEST, "%s, with epoch %d|epoch %d|%s",
@@ -293,16 +295,16 @@ static void conclude_duplicate(const struct pipeline *p, const struct order *ord
 {
     struct story_run *run = p->run;
     const char *workers = story_names(run, order->workers);
-    story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT,
-                   story_text(run, "%u bills|%u×", order->bills, order->bills),
-                   "The mailer receives **%u bills** for one %s order.", order->bills, order->name);
+    const unsigned n = order->bills + order->rereads;
+    story_conclude(run, EDIT__VERDICT__UNSAFE, TONE_FAULT, story_text(run, "%u bills|%u×", n, n),
+                   "The mailer receives **%u bills** for one %s order.", n, order->name);
     story_fact(run, order->bills > 2, "three-bills");
     if (p->has_stored_retry)
         story_cause(run, "The broker cannot tell a retry from a new bill, so it stores both.");
     else if (order->workers & (order->workers - 1))
-        story_cause(run, "%s both process the order.", workers);
-    else
-        story_cause(run, "%s restarts at the committed offset, which still points to %s.", workers,
+        story_cause(run, "%s each process the order.", workers);
+    else if (order->takes > 1)
+        story_cause(run, "%s resumes at the committed offset, which still points to %s.", workers,
                     order->name);
 }
 
@@ -358,10 +360,16 @@ static void tell(struct story_run *run)
     conclude(&p);
 }
 
+static const char *const parts[] = {"epochs", NULL};
+static const char *const facts[] = {"deduplicated",  "reprocessed", "three-bills", "aborted",
+                                    "aborted-twice", "fenced",      "reread",      NULL};
+
 const struct story worker_story = {
     .harms = (const char *const[]){"kafka/results", NULL},
     .others = (const char *const[]){"kafka", "producer", "consumer", NULL},
     .omits_beside = true,
     .identify = kafka_story_identify,
+    .parts = parts,
+    .facts = facts,
     .tell = tell,
 };

@@ -461,6 +461,9 @@ static void check_offset_not_stale(struct logs *l, const struct call *c, uint32_
                      phrase_key(l, key).text, phrase_time(forgotten->call->complete_ns).text,
                      phrase_time(c->complete_ns).text, phrase_node(r, c->node).text,
                      phrase_json(value).text);
+    if (c->process != forgotten->call->process)
+        property_explain(p, "Another client had made the commit, but all clients share one "
+                            "committed offset for each key.");
     property_cite_event(p, forgotten->call->complete_event);
     property_set_tracer(p, diagnose_request, c);
 }

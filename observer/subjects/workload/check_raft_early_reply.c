@@ -43,21 +43,12 @@ struct snapshot_replies {
     uint64_t fields[FIELDS_MAX];
 };
 
-/* Matches names such as "receipt", "SnapshotReceived" and "pending". */
-static bool names_receipt(struct bytes name)
-{
-    const struct phrase p = phrase_text(name);
-    return strcasestr(p.text, "recei") || strcasestr(p.text, "pending");
-}
-
-/* A flag's value is part of the hash, because true and false are different JSON types. So are the
- * values that confirm nothing, which are a receipt's name and a log position below 1. */
+/* A flag's value is part of the hash, because true and false are different JSON types. So is
+ * whether a number is below 1, because such a log position confirms nothing. */
 static uint64_t hash_field(const struct json *field)
 {
     int64_t number;
-    const bool confirms_nothing = json_is(field, JSON_STRING)
-                                      ? names_receipt(field->text)
-                                      : json_int(field, &number) && number < 1;
+    const bool confirms_nothing = json_int(field, &number) && number < 1;
     return hash_bytes(2 * (uint64_t)field->type + confirms_nothing, field->key);
 }
 
@@ -97,7 +88,8 @@ static void sample_acknowledgments(struct run *r, const struct entry *e)
 }
 
 /* An acknowledgment has a term, and may have the snapshot's index. Any other field that the usual
- * acknowledgments lack may say that the snapshot is not stored yet. */
+ * acknowledgments lack may say that the snapshot is not stored yet, unless it is a true flag whose
+ * name does not say so. */
 struct answer_fields {
     bool has_term, has_unusual;
 };
@@ -109,14 +101,16 @@ static void classify_fields(const struct snapshot_replies *all, const struct jso
         int64_t number;
         const bool is_number = json_int(field, &number);
         const bool is_index =
-            is_number && number >= index && number - 1 <= index && !names_receipt(field->key);
+            is_number && number >= index && number - 1 <= index && !raft_names_receipt(field->key);
         const bool is_id = bytes_equal(field->key, bytes_str("msg_id")) ||
                            bytes_equal(field->key, bytes_str("in_reply_to"));
         if (field->type == JSON_OBJECT || field->type == JSON_ARRAY) {
             classify_fields(all, field, index, found);
         } else if (!is_index && !is_id) {
             found->has_term |= is_number;
-            found->has_unusual |= !is_usual_field(all, field);
+            const bool confirms = json_is(field, JSON_TRUE) && !raft_names_receipt(field->key);
+            found->has_unusual |= json_is(field, JSON_STRING) && raft_names_receipt(field->text);
+            found->has_unusual |= !confirms && !is_usual_field(all, field);
         }
     }
 }

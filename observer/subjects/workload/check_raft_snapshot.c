@@ -1,6 +1,6 @@
 /* Checks how followers install snapshots (figure 13 of the Raft paper), without relying on the
  * optional `stored` event. Students design their own messages, so a reply counts as an
- * acknowledgment only if it can mean nothing else. */
+ * acknowledgment only if nothing in it can mark a mere receipt. */
 #include "subjects/workload/check_reports.h"
 
 #include "base/disk_records.h"
@@ -75,21 +75,44 @@ static int64_t find_snapshot_index(const struct json *body)
     return lowest;
 }
 
-/* Returns whether a reply has a term, and otherwise at most a success flag and the snapshot's
- * index. Any other field, such as a chunk's offset, may say that the snapshot is not stored yet. */
+bool raft_names_receipt(struct bytes name)
+{
+    static const char *const words[] = {
+        "recei", "recv",   "progress", "flight",   "queue",   "buffer",  "defer", "wait",
+        "start", "async",  "provis",   "tentativ", "partial", "early",   "later", "retry",
+        "busy",  "memory", "not",      "unsaved",  "unsync",  "volatil", "dirty", "ing"};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+        if (mentions(name, words[i]))
+            return true;
+    return false;
+}
+
+/* A number that is neither the term nor the snapshot's index may be a chunk's offset. */
+static bool may_mark_receipt(const struct json *field, int64_t index)
+{
+    if (bytes_equal(field->key, bytes_str("msg_id")) ||
+        bytes_equal(field->key, bytes_str("in_reply_to")))
+        return false;
+    if (json_is(field, JSON_FALSE))
+        return !raft_names_receipt(field->key);
+    if (raft_names_receipt(field->key))
+        return true;
+    if (json_is(field, JSON_STRING))
+        return raft_names_receipt(field->text);
+    return !json_is(field, JSON_TRUE) && !mentions(field->key, "term") &&
+           !(index > 0 && number_or_none(field) == index);
+}
+
+/* Returns whether a reply has a term, and nothing that may say that the snapshot is not stored. */
 static bool is_acknowledgment(const struct json *reply, int64_t index)
 {
+    bool has_term = false;
     for (const struct json *field = reply->first; field; field = field->next) {
-        const char *const neutral[] = {"type", "msg_id", "in_reply_to", "term"};
-        bool understood = (json_is(field, JSON_TRUE) &&
-                           (mentions(field->key, "success") || mentions(field->key, "ok"))) ||
-                          (index > 0 && number_or_none(field) == index);
-        for (size_t i = 0; i < sizeof neutral / sizeof *neutral; i++)
-            understood |= bytes_equal(field->key, bytes_str(neutral[i]));
-        if (!understood)
+        if (may_mark_receipt(field, index))
             return false;
+        has_term |= mentions(field->key, "term");
     }
-    return json_get(reply, "term") != NULL;
+    return has_term;
 }
 
 /* --- recording --- */
@@ -212,7 +235,8 @@ static void check_snapshot_survived(struct run *r, const struct installation *x,
                      phrase_time(x->ns).text, node.text, index, phrase_node(r, x->leader).text);
     property_explain(p,
                      "It restarted at %s with a log that ended at entry %" PRId64
-                     ". A follower must wait for the replace to complete before it replies.",
+                     ". A follower must wait for the replace to complete before it replies, or "
+                     "mark its answer with \"pending\": true.",
                      phrase_time(recovery->ns).text, recovery->index);
     property_cite_event(p, installed ? installed->event : x->event);
     property_cite_event(p, x->acknowledgment);

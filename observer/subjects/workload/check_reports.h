@@ -109,6 +109,8 @@ static inline int compare_numbers(int64_t a, int64_t b)
 void raft_check_quorums(struct run *r);
 void raft_check_stored_logs(struct run *r);
 void raft_check_snapshots(struct run *r);
+/* Matches names of unfinished work, such as "pending", "SnapshotReceived" and "syncing". */
+bool raft_names_receipt(struct bytes name);
 void raft_check_liveness(struct run *r);
 
 /* The functions below are defined in check_raft_cause.c. */

@@ -61,6 +61,14 @@ static uint64_t find_clock_jump(struct timeline *t, uint32_t node, uint64_t from
     return found;
 }
 
+static bool has_identical_starts(const struct run *r)
+{
+    const Orrery__Instance *x =
+        witness_instance(check_witness(r->check, roster_clients(&r->roster)), "workload");
+    const char *setting = x ? instance_setting(x, "identical_starts") : NULL;
+    return r->check->simulated && setting && strcmp(setting, "true") == 0;
+}
+
 /* Checks whether a restart or a clock jump explains why one node returned an ID twice. */
 static void explain_repeated_id(struct run *r, struct property *p, struct timeline *t)
 {
@@ -72,6 +80,9 @@ static void explain_repeated_id(struct run *r, struct property *p, struct timeli
                          "A counter in memory starts over after a restart, so another part of the "
                          "ID must change with every restart. If the node keeps that part on disk, "
                          "it must wait until the write is durable before it returns an ID.");
+    if (crashed && has_identical_starts(r))
+        property_explain(p, "In this run, the node restarted with the same clock readings and the "
+                            "same process ID, as a rebooted machine can.");
     uint64_t jump = find_clock_jump(t, p->subject->node, p->events[0], p->subject->complete_event);
     if (!jump || !timeline_get(t, jump, &e)) {
         if (!crashed)

@@ -392,7 +392,7 @@ static bool open_file(struct recorder *r, char *why, size_t why_size)
     if (!lock_file(r, r->old_fd, why, why_size) ||
         !output_open(&r->replacement, r->path, &kind, why, why_size))
         return false;
-    r->fd = open(r->replacement.temporary, O_RDWR | O_CLOEXEC);
+    r->fd = output_reopen(&r->replacement);
     return (r->fd >= 0 && flock(r->fd, LOCK_EX | LOCK_NB) == 0) ||
            refuse(r, strerror(errno), why, why_size);
 }
@@ -412,12 +412,27 @@ bool recorder_keep_old_file(struct recorder *r)
     return true;
 }
 
+/* If the old file is overwritten instead of replaced, the recording has to continue in that file.
+ */
+static bool commit_replacement(struct recorder *r, char *why, size_t why_size)
+{
+#ifndef __wasm__
+    if (r->replacement.overwrites) {
+        recorder_settle(r);
+        return output_commit(&r->replacement, why, why_size) &&
+               (dup3(r->old_fd, r->fd, O_CLOEXEC) >= 0 ||
+                refuse(r, strerror(errno), why, why_size));
+    }
+#endif
+    return output_commit(&r->replacement, why, why_size);
+}
+
 void recorder_replace_old_file(struct recorder *r)
 {
     char why[TIMELINE_WHY_MAX];
     if (!r || r->old_fd < 0)
         return;
-    if (!output_commit(&r->replacement, why, sizeof why)) {
+    if (!commit_replacement(r, why, sizeof why)) {
         lock(r);
         if (!r->stopped)
             (void)snprintf(r->trouble, sizeof r->trouble, "this run is not recorded: %.480s", why);

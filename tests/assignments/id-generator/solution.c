@@ -3,6 +3,7 @@
 #include "../mistake.h"
 
 static int incarnation, counter;
+static long long start_ms;
 
 static void started(const struct message *reply, void *init)
 {
@@ -34,6 +35,7 @@ static void loaded(const struct message *reply, void *init)
 
 static void handle_init(const struct message *request)
 {
+    start_ms = node_wall();
     disk_load(loaded, message_copy(request));
 }
 
@@ -56,6 +58,8 @@ static void handle_generate(const struct message *request)
         reply_with_time(request);
     else if (mistake("uptime"))
         node_reply(request, "{\"id\":\"%s-%lld-%d\"}", node.id, node_now(), counter++);
+    else if (mistake("start-time"))
+        node_reply(request, "{\"id\":\"%s-%lld-%d\"}", node.id, start_ms, counter++);
     else if (mistake("one-block"))
         node_reply(request, "{\"id\":\"%s-%d\"}", node.id, 10000 * incarnation + counter++);
     else if (mistake("from-request"))

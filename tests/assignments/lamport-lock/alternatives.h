@@ -107,7 +107,7 @@ static void lamport_receive(const struct message *m)
 
 /* --- Two locks that rely on timing. --- */
 
-enum { SLOT_MS = 100, LEASE_MS = 1000 };
+enum { SLOT_MS = 100, LEASE_MS = 1000, LONG_LEASE_MS = 300000 };
 
 static void grant_in_slot(void *unused)
 {
@@ -134,14 +134,14 @@ static void stop_waiting(void *ts)
 static void lock_with_lease(const struct message *request)
 {
     on_lock(request);
-    node_after(LEASE_MS, stop_waiting, (void *)(size_t)my_ts);
+    node_after(mistake("lease") ? LEASE_MS : LONG_LEASE_MS, stop_waiting, (void *)(size_t)my_ts);
 }
 
 static void choose_alternative(void)
 {
     if (mistake("time-slots")) {
         node_on("lock", wait_for_slot);
-    } else if (mistake("lease")) {
+    } else if (mistake("lease") || mistake("long-lease")) {
         node_on("lock", lock_with_lease);
     } else if (mistake("central-server")) {
         node_on("lock", central_lock);

@@ -2,7 +2,7 @@
  * newest version, and then stores a version on a majority. A read stores the one that it found. */
 #include "../mistake.h"
 
-enum { TIMEOUT_MS = 800, SLEEP_MS = 180 };
+enum { TIMEOUT_MS = 800, SLEEP_MS = 180, MINUTE_MS = 60000 };
 
 /* The value breaks ties between equal counters. Counter 0 stands for the initial null. */
 struct version {
@@ -125,6 +125,8 @@ static void on_timeout(void *unused)
     end_operation();
 }
 
+static void answer_client(void *unused);
+
 static void on_client(const struct message *request)
 {
     if (op.client && mistake("continues-old-request")) {
@@ -135,7 +137,11 @@ static void on_client(const struct message *request)
     end_operation(); /* The client has given up on any earlier request. */
     op.client = message_copy(request);
     op.newest = (struct version){0};
-    op.timer = node_after(TIMEOUT_MS, on_timeout, NULL);
+    op.timer = node_after(mistake("patient") ? 2 * MINUTE_MS : TIMEOUT_MS, on_timeout, NULL);
+    if (mistake("peer-timeout")) {
+        node_cancel(op.timer);
+        op.timer = node_after(MINUTE_MS, answer_client, NULL);
+    }
     if (mistake("no-query") && strcmp(request->type, "write") == 0) {
         op.newest = version_after(replica);
         start_round(true);

@@ -3,6 +3,7 @@
 #include "../mistake.h"
 
 enum { OPENING_BALANCE = 100, VOTE_TIMEOUT_MS = 700, ASK_EVERY_MS = 250 };
+enum { LONG_VOTE_TIMEOUT_MS = 65000 }; /* This outlasts the mistake disk-timeout. */
 
 /* What this node knows about a transaction, as a participant and as its coordinator. */
 struct transaction {
@@ -200,7 +201,7 @@ static void on_client(const struct message *request)
         t->missing_votes++;
         node_send(node.ids[i], "prepare", "{\"txn\":%lld,\"delta\":%lld}", t->id, delta);
     }
-    node_after(VOTE_TIMEOUT_MS, on_vote_timeout, t);
+    node_after(mistake("patient") ? LONG_VOTE_TIMEOUT_MS : VOTE_TIMEOUT_MS, on_vote_timeout, t);
 }
 
 /* ---- Recovery ---- */

@@ -71,8 +71,14 @@ def routes(s):
 def explains(s, e, outcome):
     """Tells whether the incident's root can affect whether the calls of a node end in this way."""
     nodes = chain(s, e.on, e)
+    if (key := ("explains", s.root.ordinal, s.now.ordinal, outcome, *nodes)) not in s.run.cache:
+        s.run.cache[key] = affects_chain(s, nodes, outcome)
+    return s.run.cache[key]
+
+
+def affects_chain(s, nodes, outcome):
     if "set" not in s.root.command:
-        ways = [route for route in routes(s).values() if e.on in route and outcome == "LATE"]  # All hops share one deadline.
+        ways = [route for route in routes(s).values() if nodes[0] in route and outcome == "LATE"]  # All hops share one deadline.
         return any(root_hinders(s, hops(way)) for way in [nodes, *ways])
     if outcome == "FAILED":
         return root_sets(s, nodes[-1:], "database_errors")

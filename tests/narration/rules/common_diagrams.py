@@ -35,7 +35,7 @@ def arrows_are_messages(run, _):
             if arrow.fate == "DELIVERED":
                 assert (end.raw.kind, end.on, end.ns, end.raw.cause) == ("receive", arrow.to, arrow.received_ns, send.ordinal), (x.event, arrow)
                 continue
-            assert not any(e.raw.cause == send.ordinal for e in run.events("receive", send, look, on=arrow.to)), (x.event, arrow)
+            assert not any(e.cause == send.ordinal and e.on == arrow.to for e in run.deliveries(send, look)), (x.event, arrow)
             assert arrow.fate != "DROPPED" or (end.raw.kind, end.raw.cause) == ("drop", send.ordinal), (x.event, arrow)
             assert arrow.fate != "RECEIVER_DOWN" or any(arrow.to not in w.nodes - w.down for w in run.worlds(send, look)), (x.event, arrow)
 

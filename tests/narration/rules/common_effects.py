@@ -65,7 +65,8 @@ def held_message_discarded(s, count, senders, receivers):
 @rules.past("At least one {text} message that {node} had sent during the fault arrived afterward"
             "[, because TCP keeps retransmitting until its connection times out]")
 def queued_message(s, _name, node):
-    assert any(s.run.world(s.run.event(e.raw.cause)).blocked(node, e.on) for e in s.since("receive", from_=node) if e.raw.cause < s.root.ordinal)
+    late = [e for e in s.run.deliveries(s.root, s.now) if e.from_ == node and e.cause < s.root.ordinal]
+    assert any(s.run.world(s.run.event(e.cause)).blocked(node, e.on) for e in late)
 
 
 @rules.past("A message from {node} then took {duration} to reach {node}")
@@ -76,7 +77,7 @@ def latency(s, sender, took, receiver):
 
 @rules.past("{nodes} heard from {nodes}[ again]")
 def contact(s, nodes, peers):
-    check_pairs([(e.on, e.from_) for e in s.since("receive")], nodes, peers)
+    check_pairs([(e.on, e.from_) for e in s.run.deliveries(s.root, s.now)], nodes, peers)
     assert not s.text.endswith("again") or all(s.run.events("spawn", None, s.root, node=node) for node in nodes)
 
 

@@ -223,8 +223,8 @@ def lost_members(s):
 
 
 def gossiping(s, without=frozenset()):
-    group = group_at(s.run, s.now) - without
-    return {node for node in group if len(s.world.reachable(node) & group) > 1}
+    world, group = s.world, group_at(s.run, s.now) - without
+    return {node for node in group if len(world.reachable(node) & group) > 1}
 
 
 @rules.present("Gossip continues", "The remaining nodes keep gossiping without {nodes}")

@@ -39,12 +39,14 @@ class Call:
 
 def calls_of(run):
     """A client's requests for one key begin in order. Those of `do` begin at once."""
-    waiting = [x for x in run.derived(exchanges_of) if x.words[1:] and not (x.reply or "").startswith("-ERR")]
-    calls = {}
+    waiting, calls = {}, {}
+    for x in run.derived(exchanges_of):
+        if x.words[1:] and not (x.reply or "").startswith("-ERR"):
+            waiting.setdefault((x.start.on, x.start.raw.boot, x.words[1]), []).append(x)
     for e in run.events("quorum.Asked"):
-        fitting = [x for x in waiting if (x.start.on, x.start.raw.boot, x.words[1]) == (e.on, e.raw.boot, e.key) and not e.pair]
+        fitting = [] if e.pair else waiting.get((e.on, e.raw.boot, e.key), [])
         x = next((x for x in fitting if x.start.ns == e.ns), fitting[0] if fitting else None)
-        waiting = [other for other in waiting if other is not x]
+        fitting[:] = [other for other in fitting if other is not x]
         calls[e.on, e.raw.boot, e.call] = Call(e, x)
     for field, name in (("read", "Answered"), ("write", "Writes"), ("confirmed", "Confirmed"), ("failed", "Failed")):
         for e in run.events(f"quorum.{name}"):

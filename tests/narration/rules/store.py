@@ -78,10 +78,16 @@ def sent_at(run, x):
 
 
 def missed_writes(run, read, certain=False):
-    """Yields the writes that were acknowledged before a read was sent, and that are newer than its result.
+    """Returns the writes that were acknowledged before a read was sent, and that are newer than its result.
 
     Clients cannot order two overlapping writes. Either one may be called newer, unless the answer must be `certain`.
     """
+    if (key := ("missed writes", read.start.ordinal, certain)) not in run.cache:
+        run.cache[key] = list(find_missed_writes(run, read, certain))
+    return run.cache[key]
+
+
+def find_missed_writes(run, read, certain):
     for key, result in values_read(read).items():
         writes = [w for w in run.derived(writes_of) if w.key == key and w.request.start.ordinal < read.end.ordinal]
         sources, sent = [w for w in writes if w.explains(result)], sent_at(run, read).ordinal

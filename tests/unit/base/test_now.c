@@ -4,6 +4,7 @@
 #include "base/now.h"
 
 #include <fcntl.h>
+#include <linux/sched.h>
 #include <sched.h>
 #include <stdbool.h>
 #include <sys/wait.h>

@@ -475,6 +475,13 @@ TEST(logs)
     fails("committed-offsets", "returned nothing for that key");
     commit_and_list("workload=kafka strict=false", "{'offsets':{'k':5}}", "{'offsets':{'k':1}}");
     warns("committed-offsets", "returned 1 for that key");
+
+    send_twice("workload=kafka", "{'offset':5}");
+    call(1, "commit_offsets", "{'offsets':{'k':5}}", "{}");
+    begin_final_phase();
+    call(2, "assign", "{'keys':['k']}", "{'offsets':{}}");
+    call(2, "poll", from_0, both);
+    fails("committed-offsets", "Another client had made the commit");
 }
 
 static void expect_history(enum history_model expected, uint32_t operations)

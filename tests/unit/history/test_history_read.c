@@ -4,7 +4,7 @@
 
 #include "base/bytes.h"
 #include "check/check.h"
-#include "history/consistency.h"
+#include "history/combined.h"
 #include "history/formats/history_read.h"
 #include "toy/histories.h"
 
@@ -199,9 +199,9 @@ static void times_that_contradict_the_lines_are_reported(void **state)
         /* Process 0 appears again, so these are not two logs. */
         {TIMED("0", "put", "1", "10", "20") TIMED("0", "put", "2", "30", "40")
              TIMED("1", "get", "1", "39", "50") TIMED("0", "get", "2", "60", "70"),
-         "follows the lines", VERDICT_REFUTED},
+         "both orders", VERDICT_REFUTED},
         /* This process's own clock goes back, so its times cannot be trusted. */
-        {TIMED("0", "put", "1", "50", "60") TIMED("0", "get", "1", "10", "20"), "follows the lines",
+        {TIMED("0", "put", "1", "50", "60") TIMED("0", "get", "1", "10", "20"), "both orders",
          VERDICT_PROVEN},
     };
     (void)state;
@@ -213,6 +213,35 @@ static void times_that_contradict_the_lines_are_reported(void **state)
         if (!strstr(h.order_note, cases[i].note) || !*h.order_note != !*cases[i].note)
             fail_msg("case %zu has the note '%s'", i, h.order_note);
         assert_int_equal(judged(&h, CONSISTENCY_LINEARIZABLE), cases[i].verdict);
+        history_free(&h);
+    }
+}
+
+static void a_model_fails_if_a_weaker_one_does(void **state)
+{
+    static const struct {
+        const char *second_read;
+        enum consistency model;
+        enum verdict verdict;
+    } cases[] = {{"1", CONSISTENCY_LINEARIZABLE, VERDICT_REFUTED},
+                 {"1", CONSISTENCY_SEQUENTIAL, VERDICT_REFUTED},
+                 {"1", CONSISTENCY_READ_YOUR_WRITES, VERDICT_UNKNOWN},
+                 {"1", CONSISTENCY_SERIALIZABLE, VERDICT_UNKNOWN},
+                 {"2", CONSISTENCY_SEQUENTIAL, VERDICT_UNKNOWN}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        char text[1000], why[300];
+        struct history h;
+        enum history_model model = MODEL_UNKNOWN;
+        struct judgement j = {.verdict = VERDICT_UNKNOWN};
+        (void)snprintf(text, sizeof text,
+                       TIMED("0", "put", "1", "1", "2") TIMED("0", "put", "2", "3", "4")
+                           TIMED("1", "get", "2", "5", "6") TIMED("1", "get", "%s", "7", "8"),
+                       cases[i].second_read, cases[i].second_read);
+        assert_true(reads(text, &model, &h, why));
+        judgement_try_weaker_models(&j, &h, cases[i].model, NULL);
+        assert_int_equal(j.verdict, cases[i].verdict);
+        judgement_free(&j);
         history_free(&h);
     }
 }
@@ -527,6 +556,7 @@ int main(void)
         cmocka_unit_test(brackets_are_not_followed_forever),
         cmocka_unit_test(shapes_of_values_are_understood),
         cmocka_unit_test(times_that_contradict_the_lines_are_reported),
+        cmocka_unit_test(a_model_fails_if_a_weaker_one_does),
         cmocka_unit_test(what_was_seen_happened_as_a_whole),
         cmocka_unit_test(what_is_weaker_is_judged_too),
         cmocka_unit_test(answers_are_judged_one_by_one),

@@ -251,11 +251,15 @@ static void sizes_are_bounded(void **state)
     lab_file_free(&f);
     buf_clear(&text);
     buf_printf(&text, "beats:\n");
-    for (int i = 0; i <= LAB_LIST_MAX; i++)
+    for (int i = 0; i <= LAB_STEPS_MAX; i++)
         buf_printf(&text, "  - title: x\n");
+    buf_printf(&text, "terms:\n");
+    for (int i = 0; i <= LAB_LIST_MAX; i++)
+        buf_printf(&text, "  - name: x\n");
     lab_read(&f, "many.yaml", buf_bytes(&text));
-    assert_int_equal(f.n_faults, 1);
-    assert_int_equal(f.lab->n_beats, LAB_LIST_MAX);
+    assert_int_equal(f.n_faults, 2);
+    assert_int_equal(f.lab->n_beats, LAB_STEPS_MAX);
+    assert_int_equal(f.lab->n_terms, LAB_LIST_MAX);
     lab_file_free(&f);
     buf_free(&text);
 }

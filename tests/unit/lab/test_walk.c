@@ -407,6 +407,8 @@ static void the_cluster_pauses_while_the_viewer_reads(void **state)
     assert_false(s->held); /* The replayed span has not ended yet. */
     run(s, 5000);
     assert_true(s->held);
+    lab_engine_tick(s->engine, s->now); /* A held simulation's clock does not advance. */
+    assert_true(s->held);
     seen(s, 1);
     run(s, 100);
     assert_false(s->held);

@@ -27,10 +27,10 @@ static const char printing_runner[] =
 static const char *const printing_settings[] = {
     "--config", printing_runner, "--config", "term.quiet=true", "--config", "term.verbose=false"};
 
-/* Returns the index of the subcommand, which may follow a toolchain and Cargo's own options. */
+/* Returns the index of the subcommand, which may follow `env`, a toolchain and Cargo's options. */
 static size_t find_subcommand(const char *const *argv)
 {
-    size_t i = 1;
+    size_t i = argv_count_env(argv) + 1;
     while (argv[i] && (argv[i][0] == '+' || argv[i][0] == '-'))
         i += argv[i + 1] && comma_list_matches("--color,--config,-C,-Z", argv[i]) ? 2 : 1;
     return i;
@@ -53,7 +53,7 @@ static bool may_have_runner(const char *const *argv)
 {
     char folder[PATH_MAX];
     for (; *argv && strcmp(*argv, "--") != 0; argv++)
-        if (strncmp(*argv, "--config", strlen("--config")) == 0)
+        if (strncmp(*argv, "--config", strlen("--config")) == 0 || strstr(*argv, "_RUNNER="))
             return true;
     for (char **variable = environ; *variable; variable++)
         if (strncmp(*variable, "CARGO_TARGET_", strlen("CARGO_TARGET_")) == 0 &&
@@ -144,7 +144,8 @@ static char **make_command(const struct started_program *p, char *why, size_t wh
 static char **build(const char *const *argv, char *why, size_t why_size)
 {
     struct started_program started = {0};
-    char **cargo = program_resolve((const char *[]){argv[0], NULL}, why, why_size);
+    char **cargo =
+        program_resolve((const char *[]){argv[argv_count_env(argv)], NULL}, why, why_size);
     if (!cargo)
         return NULL;
     program_argv_free(cargo);
@@ -176,7 +177,7 @@ static bool accepts(const char *const *argv, bool simulated)
 {
     (void)simulated;
     const char *subcommand = argv[find_subcommand(argv)];
-    return strcmp(basename(argv[0]), "cargo") == 0 && subcommand &&
+    return strcmp(basename(argv[argv_count_env(argv)]), "cargo") == 0 && subcommand &&
            comma_list_matches("run,r", subcommand);
 }
 

@@ -74,6 +74,7 @@ static int build_go(const char *const *argv, bool simulated, char *why, size_t w
 static bool accepts(const char *const *argv, bool simulated)
 {
     (void)simulated;
+    argv += argv_count_env(argv);
     return strcmp(basename(argv[0]), "go") == 0 && argv[1] && strcmp(argv[1], "run") == 0;
 }
 
@@ -81,6 +82,13 @@ static char **prepare(const char *const *argv, bool simulated, char *why, size_t
 {
     static int built = -1;
     char path[64];
+    if (argv_count_env(argv) > 0) {
+        (void)snprintf(
+            why, why_size,
+            "'env' cannot come before 'go run', because Orrery builds the program itself. "
+            "Set the variables for Orrery instead, or pass arguments to the program");
+        return NULL;
+    }
     if (built < 0)
         built = build_go(argv, simulated, why, why_size);
     if (built < 0)

@@ -146,11 +146,9 @@ static bool may_be_wrapper(const char *path)
 static char **read_env_command(const char *const *argv)
 {
     char executable[PATH_MAX];
-    size_t end = 1;
-    if (strcmp(basename(argv[0]), "env") != 0)
+    const size_t end = argv_count_env(argv);
+    if (end == 0)
         return NULL;
-    while (argv[end] && argv[end][0] != '-' && strchr(argv[end], '='))
-        end++;
     const char *const *command = argv + end;
     if (command[0] && command[1] && strcmp(basename(command[0]), PROGRAM_RELAY) == 0 &&
         strcmp(command[1], PROGRAM_RELAY_OPTION) == 0)

@@ -31,6 +31,16 @@ char **argv_concat(const char *const *head, const char *const *tail, size_t n)
     return all;
 }
 
+size_t argv_count_env(const char *const *argv)
+{
+    size_t end = 1;
+    if (strcmp(basename(argv[0]), "env") != 0)
+        return 0;
+    while (argv[end] && argv[end][0] != '-' && strchr(argv[end], '='))
+        end++;
+    return argv[end] ? end : 0;
+}
+
 bool word_ends_with(const char *text, const char *suffix)
 {
     size_t len = strlen(text), n = strlen(suffix);

@@ -32,6 +32,8 @@ bool route_is_wasi_host(char *const *argv);
 size_t argv_count(const char *const *words);
 /* Returns copies of all words of `head` and the first `n` words of `tail`. */
 char **argv_concat(const char *const *head, const char *const *tail, size_t n);
+/* Returns the number of words in a leading `env NAME=VALUE...`, or 0 if there is no such prefix. */
+size_t argv_count_env(const char *const *argv);
 bool word_ends_with(const char *text, const char *suffix);
 /* Finds a file of starters/launchers. */
 void route_launcher_path(const char *name, char path[PATH_MAX]);
