@@ -15,6 +15,7 @@ const extended = [
     'tests/chapters-protocols.test.ts',
     'tests/message-arrows.test.ts',
     'tests/work-file.test.ts',
+    'tests/notebook.test.ts',
     'tests/practice-rules.test.ts',
 ];
 // Every board has the same kinds of tests, so the default suite takes two boards as examples.
@@ -40,9 +41,11 @@ export default {
         setupFiles: ['scripts/node18.ts'],
         testTimeout: 600_000, // Only ends a test that hangs. These tests run at a low priority, so others can delay them.
         hookTimeout: 600_000,
+        expect: { poll: { timeout: 600_000 } },
         // Loading the modules costs more than running the tests, so all files share one process and its modules.
         isolate: false,
         maxWorkers: 1,
         minWorkers: 1,
+        poolOptions: { forks: { execArgv: ['--import=./tests/no-rpc-timeout.mjs'] } },
     },
 } satisfies ViteUserConfig;

@@ -20,6 +20,17 @@ const tab = new Tab((message) => (session.unkept = message), handleNotebookSaved
 const session = new Session(() => tab.connect(), '');
 session.notebookFile = (joining) => tab.mergeNotebook(joining);
 session.installModel = (report) => tab.installModel(report);
+session.rest = () => {
+    session.isIdle = true;
+    tab.rest(true);
+    return () => {
+        session.isIdle = false;
+        tab.rest(false);
+        if (!session.status) return;
+        session.clock.set(Number(session.status.nowNs), performance.now()); // The clock ran on while the run rested.
+        void session.refresh();
+    };
+};
 session.searchers = { count: searcherCount, ask: (ask) => tab.search(ask) };
 session.workbench = () => import('./workbench/Workbench.svelte');
 document.addEventListener('visibilitychange', () => {

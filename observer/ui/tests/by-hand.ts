@@ -1,10 +1,9 @@
 // Works a lab's By hand cluster in the simulator, without a browser. Time passes only after a move, so no result depends
 // on the machine's speed.
-import { create, fromBinary, toBinary, type MessageInitShape } from '@bufbuild/protobuf';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { connect, type Socket } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -23,8 +22,8 @@ import type { Reducer } from '../src/model/fold';
 import { isOf, Lives, type Happening } from '../src/model/happening';
 import { isDead } from '../src/model/processes';
 import { SandboxState_Phase as Phase } from '../src/wire/gen/lab_pb';
-import { AskSchema, TellSchema, type Tell } from '../src/wire/gen/session_pb';
 import { Schemas } from '../src/wire/schemas';
+import { Connection } from './connection';
 import { drawBoard } from './drawn-board';
 
 const seed = Number(process.env.ORRERY_SEED ?? 7);
@@ -32,44 +31,6 @@ const pace = 0.001; // At pace 0, a simulation cannot skip ahead.
 const startingPace = 0.02; // A run answers only after its nodes have started, which takes a simulated millisecond.
 const stepMs = 250;
 const patienceMs = 60_000;
-
-/** A run's Unix socket, which carries messages as [length, 4 bytes little-endian][message]. */
-class Connection {
-    private asked = 0n;
-    private received = Buffer.alloc(0);
-    private readonly inbox: Tell[] = [];
-
-    constructor(private readonly socket: Socket) {
-        socket.on('data', (bytes: Buffer) => {
-            let rest = Buffer.concat([this.received, bytes]);
-            while (rest.length >= 4 && rest.length >= 4 + rest.readUInt32LE()) {
-                const end = 4 + rest.readUInt32LE();
-                this.inbox.push(fromBinary(TellSchema, new Uint8Array(rest.subarray(4, end))));
-                rest = rest.subarray(end);
-            }
-            this.received = rest;
-        });
-    }
-
-    send(kind: MessageInitShape<typeof AskSchema>['kind']): bigint {
-        const bytes = toBinary(AskSchema, create(AskSchema, { id: ++this.asked, kind }));
-        const length = Buffer.alloc(4);
-        length.writeUInt32LE(bytes.length);
-        this.socket.write(Buffer.concat([length, bytes]));
-        return this.asked;
-    }
-
-    /** Removes the first message that `wanted` accepts. */
-    async take(wanted: (tell: Tell) => boolean): Promise<Tell['kind']> {
-        while (!this.inbox.some(wanted)) await once(this.socket, 'data');
-        return this.inbox.splice(this.inbox.findIndex(wanted), 1)[0]!.kind;
-    }
-
-    ask(kind: MessageInitShape<typeof AskSchema>['kind']): Promise<Tell['kind']> {
-        const id = this.send(kind);
-        return this.take((tell) => tell.id === id);
-    }
-}
 
 async function startRun(lab: string): Promise<Connection> {
     const folder = mkdtempSync(join(tmpdir(), 'orrery-hand-'));
@@ -119,7 +80,8 @@ export class Cluster<S> {
     /** The cluster ends with the test. */
     static async start<S>(lab: string, hand: Hand<S>): Promise<Cluster<S>> {
         const connection = await startRun(lab);
-        await connection.ask({ case: 'act', value: { line: `pace ${pace}`, skipMs: stepMs } }); // The nodes start.
+        // The nodes start. The answer is not awaited, because it takes a second if the lab gives commands meanwhile.
+        connection.send({ case: 'act', value: { line: `pace ${pace}`, skipMs: stepMs } });
         const opened = await connection.ask({ case: 'open', value: {} });
         if (opened.case !== 'opened' || !opened.value.lab) throw new Error(`${lab}/by-hand could not be opened.`);
         const ready = await connection.take(

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { HeadlessObserver } from '../scripts/headless';
 import { Random } from '../src/guide/practice/random';
 import { HomeCluster } from '../src/home/cluster.svelte';
-import { cometsAt } from '../src/home/ring';
+import { cometsAt, trafficOf } from '../src/home/ring';
 import { formedMs, homeRun } from '../src/home/run';
 import { storyOf, type Action } from '../src/home/story';
 import { Lives, type Happening } from '../src/model/happening';
@@ -129,7 +129,6 @@ it.runIf(site !== '').each([0, 110, 120, 130, 140, 150])(
 
         void cluster.start();
         socket.onopen?.(new Event('open'));
-        cluster.animate();
         let nowNs = 0;
         while (!cluster.isReady) {
             headless.runTurn();
@@ -144,7 +143,7 @@ it.runIf(site !== '').each([0, 110, 120, 130, 140, 150])(
             frames.shift()?.(0);
             expect(cluster.problem).toBe('');
         }
-        const flights = cometsAt(cluster.state, nowNs).map(({ flight }) => flight);
+        const flights = cometsAt(trafficOf(cluster.state, nowNs), nowNs).map(({ flight }) => flight);
         expect(flights.map(({ from, kind }) => `${kind} from n${from}`)).toEqual(Array(4).fill('beat from n1'));
         expect(nowNs - flights[0]!.sent).toBeLessThan(5e6);
     },

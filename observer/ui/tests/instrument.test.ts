@@ -1,6 +1,6 @@
 // The timeline as an instrument: levels of detail, tiles, causes, lanes, search, fingers.
 import { create } from '@bufbuild/protobuf';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Causes } from '../src/timeline/causes';
 import { Labels } from '../src/timeline/draw/brush';
 import { Fingers } from '../src/timeline/gestures';
@@ -55,6 +55,15 @@ describe('tiles', () => {
     const settle = async (): Promise<void> => {
         for (let i = 0; i < 5; i++) await Promise.resolve();
     };
+    it('are asked for once per revision while the run stands still', async () => {
+        const ask = vi.fn((a: Asked) => Promise.resolve(windowOf(a, 1e6)));
+        const paper = new Paper(ask, () => [0, 1, 2]);
+        for (const [ms, revision, requests] of [[0, 'a', 1], [5000, 'a', 1], [5001, 'b', 2], [5002, 'c', 3]] as const) {
+            paper.want({ from: 0, to: 1e9 }, true, 1000, ms, 1e6, revision);
+            await settle();
+            expect(ask).toHaveBeenCalledTimes(requests);
+        }
+    });
     it('are asked for once, unless they may still change', async () => {
         const asked: Asked[] = [];
         const paper = new Paper(a => {

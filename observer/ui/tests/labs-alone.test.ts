@@ -15,7 +15,7 @@ const maxMemoryBytes = 256 << 20;
 describe.runIf(site !== '')('the WebAssembly observer', () => {
     it.each(labs)(`%s plays to its end with seed ${seed}, and its predictions are in the notebook`, async (lab) => {
         const headless = await HeadlessObserver.start(loadAssets(), read);
-        const { state, failures } = await playLab(headless, lab, seed);
+        const { state, failures } = playLab(headless, lab, seed);
         expect(failures, headless.stderr.join()).toEqual([]);
         expect(state?.phase).toBe(BeatPhase.BEAT_ENDED);
         expect(state?.exercises.map((e) => e.state)).toEqual(state?.exercises.map(() => AnswerState.ANSWER_MEASURED));
@@ -44,7 +44,7 @@ describe.runIf(site !== '')('the WebAssembly observer', () => {
     });
 
     it('has the chapters of its labs', async () => {
-        const { state, failures } = await playLab(
+        const { state, failures } = playLab(
             await HeadlessObserver.start(loadAssets(), read),
             'heartbeat/phi-accrual',
             seed,

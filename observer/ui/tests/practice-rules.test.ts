@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { Cluster, tracesOf, type Replay } from '../src/guide/practice/cluster';
 import {
     laterArrivalsOf,
@@ -43,11 +43,28 @@ const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
 // Node.js 18 has no WebSocket of its own. This one comes with Pyodide.
 const WebSocket = createRequire(import.meta.url)('ws') as new (url: string, options: { origin: string }) => Socket;
 
-let wire: Wire;
+let server: { port: number; token: string };
 beforeAll(async () => {
     const observer = spawn(orrery, ['--no-open', '--port=0', '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
     const exited = once(observer, 'exit');
-    const { port, token } = JSON.parse(String(await once(observer.stdout, 'data'))) as { port: number; token: string };
+    server = JSON.parse(String(await once(observer.stdout, 'data'))) as typeof server;
+    return async () => {
+        observer.kill();
+        await exited;
+    };
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+let wire: Wire;
+let bugs: string[] = [];
+let isOpen = false;
+
+/** Connects for the length of one test. The server drops a connection that leaves a ping unanswered for 10 s, so none
+ * may be open while this process generates problems, which can take longer on a busy machine. */
+async function connect(injectedBugs: string[]): Promise<void> {
+    const { port, token } = server;
+    bugs = injectedBugs;
+    isOpen = false;
     await new Promise((opened) => {
         wire = new Wire({
             connect: () => new WebSocket(`ws://127.0.0.1:${port}/ws`, { origin: `http://127.0.0.1:${port}` }),
@@ -59,16 +76,8 @@ beforeAll(async () => {
         });
         wire.start();
     });
-    return async () => {
-        wire.stop();
-        observer.kill();
-        await exited;
-    };
-});
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-let bugs: string[] = [];
-let isOpen = false;
+    onTestFinished(() => wire.stop());
+}
 
 /** The cluster lasts until the next one is played. */
 async function play({ setup, play }: Pick<Replay, 'setup' | 'play'>): Promise<Cluster> {
@@ -79,8 +88,14 @@ async function play({ setup, play }: Pick<Replay, 'setup' | 'play'>): Promise<Cl
     return cluster;
 }
 
-const problemsOf = <Scenario>(kind: Kind<Scenario>): Problem<Scenario>[] =>
-    range(seedCount).map((number) => generate(kind, seed, number));
+// Generating a problem takes thousands of draws, and some kinds are compared twice.
+const generated = new Map<string, unknown[]>();
+
+function problemsOf<Scenario>(kind: Kind<Scenario>): Problem<Scenario>[] {
+    const problems = generated.get(kind.name) ?? range(seedCount).map((number) => generate(kind, seed, number));
+    generated.set(kind.name, problems);
+    return problems as Problem<Scenario>[];
+}
 
 /** `observe` returns the answers that a run gives, which may be only some of the problem's. */
 function compareWithProtocol<Scenario>(
@@ -93,13 +108,13 @@ function compareWithProtocol<Scenario>(
         beforeAll(() => void (problems = problemsOf(kind)));
 
         it('agrees with the protocol', async () => {
-            bugs = [];
+            await connect([]);
             for (const { scenario, answers } of problems)
                 expect(answers, JSON.stringify(scenario)).toMatchObject(await observe(scenario));
         });
 
         it(`disagrees with the bug ${bug}`, async () => {
-            bugs = [bug];
+            await connect([bug]);
             for (const { scenario, answers } of problems) if (differ(await observe(scenario), answers)) return;
             expect.unreachable('No problem noticed the bug.');
         });
@@ -233,8 +248,8 @@ compareWithProtocol(raft.raftElections, 'no-election-restriction', async (scenar
 });
 
 it.each(raft.servers)('elects Raft server %i in its linked run exactly if the answer says so', async (candidate) => {
-    bugs = [];
     const { scenario, answers } = generate(raft.raftElections, 'linked runs', candidate);
+    await connect([]);
     const { events, mainPartNs = 0 } = await play(raft.replayElection(scenario, candidate));
     const later = events.filter(({ ns }) => ns >= mainPartNs);
     expect(yesOrNo(tracesOf(later, 'raft.Elected').length > 0)).toBe(answers[`wins ${candidate}`]);

@@ -10,7 +10,11 @@ export const read = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(re
 
 const readCompressed = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(gunzipSync(read(`${name}.packed`)));
 
-export const loadAssets = (): Omit<SiteAssets, 'base'> => ({
-    ...(JSON.parse(new TextDecoder().decode(readCompressed('labs'))) as Omit<SiteAssets, 'module' | 'base'>),
-    module: new WebAssembly.Module(readCompressed('orrery')),
-});
+// All tests share the compiled module, so that V8 optimizes its functions only once.
+let assets: Omit<SiteAssets, 'base'> | undefined;
+
+export const loadAssets = (): Omit<SiteAssets, 'base'> =>
+    (assets ??= {
+        ...(JSON.parse(new TextDecoder().decode(readCompressed('labs'))) as Omit<SiteAssets, 'module' | 'base'>),
+        module: new WebAssembly.Module(readCompressed('orrery')),
+    });

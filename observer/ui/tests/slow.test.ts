@@ -12,7 +12,7 @@ import { Looking } from '../src/timeline/view.svelte';
 import { WindowSchema } from '../src/wire/gen/session_pb';
 
 /* The fake observer's clock. The observer sends one message in each turn in which this clock advances. */
-const run = { ms: 0 };
+const run = { ms: 0, timerMs: 8, isSilent: false };
 function createFakeObserver(
     ...[, host, callbacks]: Parameters<typeof module.instantiateObserver>
 ): Promise<module.Observer> {
@@ -20,23 +20,23 @@ function createFakeObserver(
     const noop = (): void => undefined;
     const turn = (): number => {
         const now = host.monotonicMs() - began;
-        if (now > run.ms) callbacks.onMessage(0, new Uint8Array(1));
+        if (now > run.ms && !run.isSilent) callbacks.onMessage(0, new Uint8Array(1));
         run.ms = now;
-        return 8;
+        return run.timerMs;
     };
     return Promise.resolve({ boot: noop, taken: noop, gone: noop, turn } as unknown as module.Observer);
 }
 
-function startOnFakeClock(): Promise<Simulation> {
+function startOnFakeClock(stats = new TurnStats()): Promise<Simulation> {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'performance'] });
     vi.spyOn(module, 'instantiateObserver').mockImplementation(createFakeObserver); // vi.mock would leak into the other test files.
-    run.ms = 0;
+    Object.assign(run, { ms: 0, timerMs: 8, isSilent: false });
     const assets = { labs: {}, data: {}, base: 'http://nowhere' } as SiteAssets;
     return startSimulation(
         assets,
         () => ({}) as Worker,
         { onError: () => undefined, onCrash: (error) => expect.fail(String(error)) },
-        new TurnStats(),
+        stats,
     );
 }
 
@@ -57,6 +57,37 @@ describe('a run in a tab', () => {
         simulation.seen();
         await vi.advanceTimersByTimeAsync(2000);
         expect(run.ms).toBe(pausedAt + 2000);
+    });
+
+    it('rests shortly after it is allowed to, and continues from there', async () => {
+        const simulation = await startOnFakeClock();
+        simulation.rest(true);
+        await vi.advanceTimersByTimeAsync(60_000);
+        const restedAt = run.ms;
+        expect(restedAt).toBeGreaterThanOrEqual(1500);
+        expect(restedAt).toBeLessThan(1600);
+        expect(vi.getTimerCount()).toBe(0);
+        simulation.rest(false);
+        await vi.advanceTimersByTimeAsync(2000);
+        expect(run.ms).toBe(restedAt + 2000);
+    });
+
+    it('takes few turns while no messages are sent, unless it is computing', async () => {
+        const stats = new TurnStats();
+        const simulation = await startOnFakeClock(stats);
+        run.isSilent = true;
+        const turnsInASecond = async (): Promise<number> => {
+            const before = stats.turns;
+            await vi.advanceTimersByTimeAsync(1000);
+            return stats.turns - before;
+        };
+        await vi.advanceTimersByTimeAsync(2000);
+        expect(await turnsInASecond()).toBe(5);
+        simulation.call(() => undefined);
+        expect(await turnsInASecond()).toBe(125);
+        run.timerMs = 1;
+        await vi.advanceTimersByTimeAsync(2000);
+        expect(await turnsInASecond()).toBe(1000);
     });
 
     it('pauses while the page does not acknowledge messages, and then continues', async () => {

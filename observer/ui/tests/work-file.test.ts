@@ -200,9 +200,9 @@ describe.runIf(site !== '')('students who share two computers', () => {
                     },
                     async import() {
                         const [file, before] = [pick(files), here.student];
-                        await importWork(here, here.drafts, file.text);
+                        const merged = await importWork(here, here.drafts, file.text);
                         here.expected.push(...file.work);
-                        expect([before, file.student]).toContain(here.student);
+                        expect([here.student, merged?.student]).toEqual([before, file.student]);
                     },
                 };
                 await pick<() => unknown>(Object.values(actions))();

@@ -1,13 +1,13 @@
 // Acting on the picture with a mouse, a finger and the keyboard, and the picture of every sandbox after a kill.
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, describe, expect, it } from 'vitest';
-import { startObserver } from '../support/observer';
+import { ownObserver } from '../support/observer';
 import { axe, browse, desk, expectDrawn, hand, open, visitLive } from '../support/page';
 import { choose, nodeButton } from '../support/picture';
 import { paused, type Simulation } from '../support/simulation';
 
-const [own, browser] = await Promise.all([startObserver(['--watch']), browse()]);
-afterAll(() => Promise.all([browser.close(), own.end()]));
+const [own, browser] = await Promise.all([ownObserver(['--watch']), browse()]);
+afterAll(() => browser.close());
 
 const polling = { timeout: 120_000 };
 const button = (page: Page, name: string): Locator =>
@@ -18,10 +18,12 @@ const received = (run: Simulation, command: string): Promise<void> =>
 
 async function sandbox(page: Page, route: string): Promise<Simulation> {
     await visitLive(page, own.address, `#/sandbox/${route}?fast`);
-    await nodeButton(page, 'n1').waitFor();
+    // The run is paused before the picture has loaded, because a slow page would fall ever further behind the traffic.
     const run = await paused(own, page);
+    await run.skip(1);
     run.orrery('traffic', 'off');
-    await run.runFor(1);
+    await run.skip(1);
+    await nodeButton(page, 'n1').waitFor();
     return run;
 }
 

@@ -45,7 +45,7 @@ it.each(labs)('solves the puzzles of $name with the keyboard', async ({ name }) 
     await visitLive(page, own.address, `#/lab/${name}/chapter/by-hand${name === timedLab ? '/sim' : ''}`);
     await expectBoardFilled(page);
     if (name === timedLab) await fixPauseLength(page);
-    await solvePuzzles(page, (target) => target.press('Enter'));
+    await solvePuzzles(page, (target) => target.press('Enter'), isComplete ? Infinity : 1);
     await expectDrawn(page, `by-hand-${name}`);
     await page.setViewportSize(hand);
     await expectArrows(page);
@@ -174,7 +174,7 @@ it('repeats no race between real processes, for Undo or on a later visit', async
 
 it('marks a puzzle as solved only when the picture has shown the solving move', async () => {
     rmSync(join(own.folder, 'orrery/notebook'), { force: true });
-    const { page } = await openPrivate(browser, laptop, 'light', 'no-preference');
+    const { page } = await open(browser, laptop, 'light', 'no-preference');
     await visitLive(page, own.address, '#/lab/exactly-once/chapter/by-hand/sim');
     const boardAtCheckMark = page.waitForFunction(
         () =>

@@ -1,4 +1,5 @@
 // The challenges of editable runs as exercises, on slides and on paper.
+// Their rules are in observer/ui/tests/editor.test.ts.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
@@ -24,15 +25,6 @@ const challenge = (page: Page, name: string, state = ''): Locator =>
     page.locator(`[data-challenge=${name}]${state && `[data-state=${state}]`}`);
 const topOf = (element: Locator): Promise<number> => element.evaluate((it) => it.getBoundingClientRect().top + scrollY);
 
-/** Moves the crash of the first figure with an arrow key until the verdict is as wanted. */
-async function moveCrash(figure: Locator, key: string, verdict: string): Promise<void> {
-    for (let presses = 0; (await figure.locator('.run-verdict').innerText()) !== verdict; presses++) {
-        expect(presses).toBeLessThan(100);
-        await figure.getByRole('application').press(key);
-        await figure.locator('.editable[aria-busy=false]').waitFor();
-    }
-}
-
 it('saves an assigned challenge with a plan that grade replays, and never moves the page', async () => {
     const own = await observerWithGuide();
     const { page, complaints } = await open(browser, laptop, 'dark');
@@ -41,7 +33,8 @@ it('saves an assigned challenge with a plan that grade replays, and never moves 
     await page.locator('[data-figure=doubt]:focus').waitFor();
     const [figure] = (await loadedFigures(page)) as [Locator];
     const summary = page.getByRole('heading', { name: 'Summary' });
-    await figure.getByRole('application').press('ArrowLeft'); // The first key opens the list of keys.
+    const diagram = figure.getByRole('application');
+    await diagram.press('ArrowLeft'); // The first key opens the list of keys.
     const before = await topOf(summary);
     await page.getByText('solve 3 more challenges').waitFor();
     expect(await page.locator('.finding.veiled').count()).toBe(2);
@@ -49,7 +42,8 @@ it('saves an assigned challenge with a plan that grade replays, and never moves 
 
     await challenge(page, 'lose-money').getByRole('button', { name: 'Hint' }).click();
     await figure.getByRole('status').getByText('between its two COMMIT messages').waitFor();
-    await moveCrash(figure, 'ArrowLeft', 'Unsafe');
+    for (const key of [...Array<string>(3).fill('Shift+ArrowLeft'), ...Array<string>(4).fill('ArrowLeft')])
+        await diagram.press(key);
     await challenge(page, 'lose-money', 'Solved').waitFor();
     expect(await page.locator('.finding.veiled').count()).toBe(1);
     await figure.getByRole('combobox').selectOption('keeps asking');
@@ -64,6 +58,7 @@ it('saves an assigned challenge with a plan that grade replays, and never moves 
     await challenge(page, 'repair', 'Solved').waitFor();
     await challenge(page, 'block').getByRole('button', { name: 'Show me' }).click();
     await page.getByText('Your notebook records').waitFor();
+    expect(own.orrery('notebook')).toContain('watched challenge:bank/blocked/block');
     const [handIn, problemSet] = [join(own.folder, 'ada.notebook'), join(own.folder, 'week.yaml')];
     const names = ['doubt/lose-money', 'doubt/repair', 'blocked/block'].map((name) => `challenge: bank/${name}`);
     writeFileSync(problemSet, `items: [${names.join(', ')}, guide: bank]`);
@@ -73,29 +68,8 @@ it('saves an assigned challenge with a plan that grade replays, and never moves 
     await page.getByText('Solved, 2 points').waitFor();
     await go(page, '#/notebook');
     await page.getByText('Done, 2 of 3 challenges solved').waitFor();
-    expect(complaints).toEqual([]);
-});
-
-it('gives no credit for Show me or for the attack’s run, until the reader starts over', async () => {
-    const own = await observerWithGuide();
-    const { page, complaints } = await open(browser, laptop, 'light');
-    await visit(page, own.address, '#/guide/bank');
-    const [figure] = (await loadedFigures(page)) as [Locator];
-    await challenge(page, 'lose-money').getByRole('button', { name: 'Show me' }).click();
-    await figure.getByRole('status').getByText('Only one bank hears the decision.').waitFor();
-    await moveCrash(figure, 'ArrowRight', 'Safe');
-    await moveCrash(figure, 'ArrowLeft', 'Unsafe');
-    await expect.poll(() => own.orrery('notebook')).toContain('watched challenge:bank/doubt/lose-money');
-
-    await page.reload();
-    await figure.getByRole('button', { name: 'Attack my rule' }).click();
-    await figure.locator('.run-verdict', { hasText: 'Unsafe' }).waitFor();
-    expect(await challenge(page, 'lose-money').getAttribute('data-state')).toBe('Shown');
-    expect(own.orrery('notebook')).not.toContain('solved');
-    await figure.getByRole('button', { name: 'Reset' }).click();
-    await figure.locator('.run-verdict', { hasText: /^Safe/ }).waitFor();
-    await moveCrash(figure, 'ArrowLeft', 'Unsafe');
-    await expect.poll(() => own.orrery('notebook')).toContain('solved challenge:bank/doubt/lose-money');
+    await go(page, '#/guide/bank');
+    await challenge(page, 'block', 'Shown').waitFor();
     expect(complaints).toEqual([]);
 });
 

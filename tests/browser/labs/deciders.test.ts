@@ -24,7 +24,7 @@ describe('the crash preview for two-phase commit', () => {
         await asked.waitFor();
         const run = await paused(live, page);
         run.orrery('set', 'n5,n6', 'every_ms=0'); // Stop the tellers' automatic payments.
-        await run.runFor(3); // A timer that is already set starts one more.
+        await run.skip(3); // A timer that is already set starts one more.
         const told = (what: string): number =>
             run.orrery('timeline', '--from', '1', '--pattern', `teller.${what}`).split(what).length;
         await run.runUntil(async () => {

@@ -6,7 +6,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { chooseDesign, referenceDesign, showDesign, solveDesign, verdict } from '../support/design';
 import { ownObserver, startObserver } from '../support/observer';
-import { browse, desk, expectDrawn, go, hand, openPrivate, unsound, visitLive } from '../support/page';
+import { browse, desk, expectDrawn, go, hand, open, openPrivate, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
 import { button, continueLink, solvePuzzles } from '../support/puzzles';
 import { walk } from '../support/reader';
@@ -131,7 +131,7 @@ it.runIf(site)('keeps a forfeit on the static site, and clears the verdicts of a
 });
 
 it('draws settings before their test, and then the requirement that failed', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light');
     const observer = await startObserver([]);
     onTestFinished(observer.end);
     await visitLive(page, observer.address, '#/task/attention/design');
@@ -151,8 +151,7 @@ it('draws settings before their test, and then the requirement that failed', asy
 it.each(readdirSync(labs).filter((lab) => existsSync(join(labs, lab, 'tasks/design.yaml'))))(
     'draws a miss and a pass of %s',
     async (lab) => {
-        const { page, complaints, close } = await openPrivate(browser, hand, 'light');
-        onTestFinished(close);
+        const { page, complaints } = await open(browser, hand, 'light');
         await visitLive(page, own.address, `#/task/${lab}/design`);
         await button(page, 'Test my design').click();
         await button(page, 'Replay').waitFor();

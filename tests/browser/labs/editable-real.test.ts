@@ -1,14 +1,14 @@
 // Runs an editable figure on real processes from the page.
 import { afterAll, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
-import { browse, desk, open, visitLive } from '../support/page';
+import { browse, desk, open, visit } from '../support/page';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
 
 it('shows the processes, says what was imposed, and stays out of the way of commands', async () => {
     const { page, complaints } = await open(browser, desk, 'dark');
-    await visitLive(page, own.address, '#/guide/two-phase-commit');
+    await visit(page, own.address, '#/guide/two-phase-commit');
     const figure = page.locator('figure[data-figure]').first();
     const start = figure.getByRole('button', { name: 'Run it on real processes' });
     await start.click();

@@ -1,13 +1,14 @@
 // Editable runs, by mouse, by touch and by keyboard, and every shipped figure under random edits.
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// observer/ui/tests/editor.test.ts has the rules about credit, attacks and Undo.
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, describe, expect, it } from 'vitest';
 import { centerDiagram, drag, drawingFaultsOf, planOf, pointIn, swipe } from '../support/editable';
-import { guideNames } from '../support/guides';
+import { editableFiguresOf, expectEveryFigureDrawn, guideNames } from '../support/guides';
 import { ownObserver } from '../support/observer';
-import { browse, desk, hand, open, seed, unsound, visit, type Size } from '../support/page';
+import { browse, desk, go, hand, open, seed, unsound, visit, type Size } from '../support/page';
 
 const shipped = join(process.env.ORRERY_ROOT ?? '', 'labs');
 const labs = mkdtempSync(join(tmpdir(), 'orrery-editable-'));
@@ -26,17 +27,14 @@ function writeGuide(name: string, lab: string, figures: string[]): void {
 }
 
 const editable = guideNames.flatMap((lab) => {
-    const figures = readdirSync(join(shipped, lab), { recursive: true, encoding: 'utf8' })
-        .filter(
-            (file) =>
-                /^figures\/.*\.yaml$/.test(file) && /^editable:/m.test(readFileSync(join(shipped, lab, file), 'utf8')),
-        )
-        .map((file) => file.slice('figures/'.length, -'.yaml'.length));
-    return figures.length > 0 ? { lab, figures } : [];
+    const [figures, text] = [editableFiguresOf(lab), readFileSync(join(shipped, lab, 'guide.md'), 'utf8')];
+    const listed = figures.filter((name) => text.includes(`(figures/${name}.yaml)`));
+    const unlisted = figures.filter((name) => !listed.includes(name));
+    if (unlisted.length > 0) writeGuide(`unlisted-${lab}`, lab, unlisted);
+    return figures.length > 0 ? { lab, listed, unlisted } : [];
 });
-for (const { lab, figures } of editable) writeGuide(`all-${lab}`, lab, figures);
-writeGuide('payment', 'two-phase-commit', ['just-commit', 'break-it', 'what-if']);
-writeGuide('timeout', 'heartbeat', ['timeout', 'restart', 'break-it']);
+for (const figure of ['just-commit', 'break-it', 'what-if']) writeGuide(figure, 'two-phase-commit', [figure]);
+writeGuide('timeout', 'heartbeat', ['timeout']);
 
 process.env.ORRERY_LABS = labs;
 const own = await ownObserver();
@@ -47,17 +45,17 @@ afterAll(async () => {
     rmSync(labs, { recursive: true });
 });
 
-async function read(guide: string, size: Size): Promise<{ page: Page; complaints: string[] }> {
-    const opened = await open(browser, size, 'dark');
-    await visit(opened.page, own.address, `#/guide/${guide}`);
-    return opened;
-}
-
 async function show(page: Page, name: string): Promise<Locator> {
     const figure = page.locator(`figure[data-figure="${name}"]`);
-    await figure.evaluate((it) => it.scrollIntoView());
     await centerDiagram(figure);
     return figure;
+}
+
+/** Opens a guide that has only the figure of the same name. */
+async function read(name: string, size: Size): Promise<{ page: Page; figure: Locator; complaints: string[] }> {
+    const opened = await open(browser, size, 'dark');
+    await visit(opened.page, own.address, `#/guide/${name}`);
+    return { ...opened, figure: await show(opened.page, name) };
 }
 
 const lane = (figure: Locator, row: number): Locator => figure.locator('.lifeline').nth(row);
@@ -68,9 +66,8 @@ const press = (figure: Locator, name: string): Promise<void> =>
     figure.getByRole('button', { name, exact: true }).click();
 
 describe('with a mouse', () => {
-    it('a drag through a solution solves it and says so, and nothing else moves meanwhile', async () => {
-        const { page } = await read('payment', desk);
-        const figure = await show(page, 'just-commit');
+    it('a challenge is solved by letting go on a solution, and nothing else moves meanwhile', async () => {
+        const { page, figure } = await read('just-commit', desk);
         const [home, before] = [
             await pointIn(figure.locator('.invitation rect')),
             await pointIn(lane(figure, 2), 0, 0),
@@ -83,24 +80,16 @@ describe('with a mouse', () => {
         }
         expect(await pointIn(lane(figure, 2), 0, 0)).toEqual(before);
         const solution = await pointIn(figure.locator('.outage .span'));
-        const remark = figure.getByRole('status').getByText('You dragged past the solution');
-        expect(await remark.count()).toBe(0);
         await page.mouse.move(...home);
         await page.mouse.up();
         await verdict(figure, 'Safe');
-        await figure.locator('[data-state=Solved]').waitFor();
-        await remark.waitFor();
-
+        expect(await figure.locator('[data-state=Solved]').count()).toBe(0);
         await drag(page, await pointIn(figure.locator('.outage .span')), solution);
-        await verdict(figure, 'Unsafe');
-        await drag(page, solution, home);
-        await verdict(figure, 'Safe');
-        expect(await remark.count(), 'the reader has seen the solution').toBe(0);
+        await figure.locator('[data-state=Solved]').waitFor();
     });
 
-    it('adds, changes and removes every kind of fault', async () => {
-        const { page, complaints } = await read('payment', desk);
-        const figure = await show(page, 'break-it');
+    it('adds, changes and removes every kind of fault, and an attack breaks a changed rule', async () => {
+        const { page, figure, complaints } = await read('break-it', desk);
         const start = await planOf(figure);
         await page.mouse.click(...(await pointIn(lane(figure, 1), 0.36)));
         expect(await planOf(figure)).toMatch(/crash n1 at [45]\d\d for 300$/);
@@ -135,48 +124,19 @@ describe('with a mouse', () => {
         expect(await planOf(figure), 'through an arrow, and too late').toMatch(/cut n1 at .*; crash n2 at 1000 for/);
         await drag(page, [far, top - 25], [far + 30, top - 25]);
         await figure.getByText('at the end', { exact: true }).waitFor();
-        expect(complaints).toEqual([]);
-    });
 
-    it('an attack breaks a changed rule, and Reset restores the rule', async () => {
-        const { page } = await read('payment', desk);
-        const figure = await show(page, 'break-it');
         await figure.getByRole('combobox').first().selectOption({ label: 'from memory' });
         await figure.getByText('Your rule: A bank sends YES from memory.').waitFor();
         await press(figure, 'Attack my rules');
         await verdict(figure, 'Unsafe');
         await figure.locator('.outcome', { hasText: '$20 appears' }).waitFor();
-        const challenge = figure.locator('[data-challenge=create-money]');
-        expect(await challenge.getAttribute('data-state'), 'the attack earns nothing').toBe('Open');
         await press(figure, 'Reset');
         expect(await planOf(figure)).toMatch(/rules 0 0 0$/);
-    });
-
-    it("an attack that finds nothing gives the reader's fault back, and admits a run that it missed", async () => {
-        const { page } = await read('timeout', desk);
-        const figure = await show(page, 'restart');
-        await drag(page, await pointIn(figure.locator('.grip.end')), await pointIn(lane(figure, 0), 0.3));
-        const crash = /crash .*/.exec(await planOf(figure))?.[0] ?? 'a crash';
-        await figure.getByRole('combobox').selectOption({ index: 1 });
-        await press(figure, 'Attack my rule');
-        await figure.locator('.broken').waitFor();
-        expect(await planOf(figure)).not.toContain(crash);
-        await figure.getByRole('combobox').selectOption({ index: 2 });
-        await press(figure, 'Attack my rule');
-        await figure.locator('[data-challenge=incarnation][data-state=Solved]').waitFor();
-        expect(await planOf(figure)).toContain(crash);
-
-        const other = await show(page, 'break-it');
-        await press(other, 'Attack my rules');
-        await other.locator('.held').waitFor();
-        await press(other, 'pause it');
-        await page.mouse.click(...(await pointIn(lane(other, 0), 0.2)));
-        await other.locator('.broken', { hasText: 'missed this run' }).waitFor();
+        expect(complaints).toEqual([]);
     });
 
     it('the threshold and the map both turn the dial', async () => {
-        const { page } = await read('timeout', desk);
-        const figure = await show(page, 'timeout');
+        const { page, figure } = await read('timeout', desk);
         const dial = async (): Promise<number> => Number(/dial (\d+)/.exec(await planOf(figure))?.[1]);
         const [before, [x, y]] = [await dial(), await pointIn(figure.locator('.threshold'), 0.8)];
         await drag(page, [x, y], [x, y - 30]);
@@ -187,8 +147,7 @@ describe('with a mouse', () => {
 });
 
 it('a finger drags a handle in any direction, and scrolls the page from anywhere else', async () => {
-    const { page } = await read('payment', hand);
-    const figure = await show(page, 'break-it');
+    const { page, figure } = await read('break-it', hand);
     const top = async (): Promise<number> => (await pointIn(lane(figure, 0)))[1];
     const [spot, before] = [await pointIn(lane(figure, 1), 0.3), await top()];
     await swipe(page, spot, spot);
@@ -205,8 +164,7 @@ it('a finger drags a handle in any direction, and scrolls the page from anywhere
 });
 
 it('every gesture has a key, and the keys appear on focus', async () => {
-    const { page } = await read('payment', desk);
-    const figure = await show(page, 'what-if');
+    const { page, figure } = await read('what-if', desk);
     await figure.locator('.run-diagram').focus();
     await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Tab');
@@ -241,8 +199,8 @@ describe(`random edits with the seed ${seed}`, () => {
 
     async function checkInvitationToDragEnd(page: Page, figure: Locator, name: string): Promise<void> {
         const invitation = figure.locator('.invitation', { hasText: /\b(end|restart)\b/ }).locator('rect');
-        const before = await planOf(figure);
         if ((await invitation.count()) === 0) return;
+        const before = await planOf(figure);
         const [x, y] = await pointIn(invitation);
         await drag(page, [x, y], [x + 30, y]);
         const after = await planOf(figure);
@@ -253,38 +211,76 @@ describe(`random edits with the seed ${seed}`, () => {
         await centerDiagram(figure);
     }
 
-    it.each(editable)('draw what the terminal reports in $lab', async ({ lab, figures }) => {
-        let state = [...`${seed}${lab}`].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 2147483647, 1);
-        const random = (): number => (state = (state * 48271) % 2147483647) / 2147483647;
-        const { page, complaints } = await read(`all-${lab}`, desk);
-        for (const name of figures) {
+    /** In the page: what a figure says about its run. */
+    function reportOf(figure: Element): { alerts: string[]; outcome: string; verdict: string; finals: unknown[] } {
+        const all = (selector: string): HTMLElement[] => [...figure.querySelectorAll<HTMLElement>(selector)];
+        return {
+            alerts: all('[role=alert]').map(({ innerText }) => innerText),
+            outcome: all('.outcome')[0]!.innerText.trim(),
+            verdict: all('.run-verdict')[0]!.innerText.toLowerCase(),
+            finals: all('[data-final]').map(({ dataset }) => dataset.final),
+        };
+    }
+
+    /** A figure's own `shows` replaces that of its guide. */
+    function showsOnlySentence(lab: string, name: string): boolean {
+        const files = [`figures/${name}.yaml`, 'guide.yaml'].map((file) => join(shipped, lab, file));
+        const text = files.map((file) => (existsSync(file) ? readFileSync(file, 'utf8') : '')).join('\n');
+        return /^ {2}shows: .*/m.exec(text)?.[0].includes('sentence-only') ?? false;
+    }
+
+    async function checkFigures(page: Page, lab: string, names: string[], random: () => number): Promise<void> {
+        const plans: string[] = [];
+        for (const name of names) {
             const figure = await show(page, name);
             await checkInvitationToDragEnd(page, figure, name);
             await editAtRandom(page, figure, random);
-            const plan = await planOf(figure);
-            await figure.locator('.case-map[aria-busy=true]').waitFor({ state: 'detached' });
-            const [told, where] = [
-                own.orrery('guide', lab, '--figure', name, '--plan', plan),
-                `${name} with '${plan}'`,
-            ];
+            plans.push(await planOf(figure));
+        }
+        /* The observer has made the maps in the meantime. */
+        await page.locator('.case-map[aria-busy=true]').first().waitFor({ state: 'detached' });
+        const figures = names.map((name) => page.locator(`figure[data-figure="${name}"]`));
+        for (const [i, figure] of figures.entries()) {
+            const told = own.orrery('guide', lab, '--figure', names[i]!, '--plan', plans[i]!);
+            const where = `${names[i]} with '${plans[i]}'`;
+            const { alerts, outcome, verdict, finals } = await figure.evaluate(reportOf);
             expect.soft(await figure.evaluate(drawingFaultsOf), where).toEqual([]);
-            expect(await figure.getByRole('alert').allInnerTexts(), where).toEqual([]);
-            expect(told.replace(/\s+/g, ' '), where).toContain((await figure.locator('.outcome').innerText()).trim());
-            expect(told, where).toContain(
-                `Verdict: ${(await figure.locator('.run-verdict').innerText()).toLowerCase() || 'safe'}`,
-            );
-            const finals = await figure
-                .locator('[data-final]')
-                .evaluateAll((all) => all.map((it) => it.getAttribute('data-final')));
+            expect(alerts, where).toEqual([]);
+            expect(told.replace(/\s+/g, ' '), where).toContain(outcome);
+            if (showsOnlySentence(lab, names[i]!)) expect(verdict, where).toBe('');
+            else expect(told, where).toContain(`Verdict: ${verdict || 'safe'}`);
             for (const final of finals) expect(told.replace(/ +/g, ' '), where).toContain(` ms ${final}\n`);
         }
         await page.setViewportSize(hand);
-        for (const name of figures) {
-            const figure = page.locator(`figure[data-figure="${name}"]`);
-            await figure.locator('header.narrow').waitFor();
+        await page.locator('.editable > header:not(.narrow)').first().waitFor({ state: 'detached' });
+        for (const [i, figure] of figures.entries())
             expect
-                .soft(await figure.evaluate(drawingFaultsOf), `${name} on a phone with '${await planOf(figure)}'`)
+                .soft(await figure.evaluate(drawingFaultsOf), `${names[i]} on a phone with '${plans[i]}'`)
                 .toEqual([]);
+    }
+
+    /** In the page: how far each leader's ring lies within its picture. */
+    const marginsOf = (rings: Element[]): number[] =>
+        rings.map((ring) => ring.getBoundingClientRect().left - ring.closest('svg')!.getBoundingClientRect().left);
+
+    it.each(editable)('draw what the terminal reports in $lab', async ({ lab, listed, unlisted }) => {
+        let state = [...`${seed}${lab}`].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 2147483647, 1);
+        const random = (): number => (state = (state * 48271) % 2147483647) / 2147483647;
+        const { page, complaints } = await open(browser, desk, 'dark');
+        await visit(page, own.address, `#/guide/${lab}`);
+        await expectEveryFigureDrawn(page, lab);
+        await checkFigures(page, lab, listed, random);
+        if (lab === 'raft') {
+            await page.locator('.crown').first().waitFor();
+            const margins = await page.locator('.crown').evaluateAll(marginsOf);
+            expect(Math.min(...margins), 'the whole ring of a leader on a phone').toBeGreaterThanOrEqual(0);
+        }
+        if (unlisted.length > 0) {
+            await go(page, '#/notebook');
+            await page.setViewportSize(desk);
+            await go(page, `#/guide/unlisted-${lab}`);
+            await expectEveryFigureDrawn(page, `unlisted-${lab}`);
+            await checkFigures(page, lab, unlisted, random);
         }
         expect(complaints).toEqual([]);
     });

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { verdict } from '../support/design';
 import { ownObserver } from '../support/observer';
-import { browse, desk, go, openPrivate, runOf, visitLive } from '../support/page';
+import { browse, desk, go, open, runOf, visitLive } from '../support/page';
 import { button, exercise } from '../support/puzzles';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
@@ -15,7 +15,7 @@ const stateOf = (name: string): string | undefined =>
     itemsOf(name.split('/')[0]!).find((item) => item.name === name)?.state;
 
 async function openAt(route: string): Promise<Page> {
-    const { page, complaints, close } = await openPrivate(browser, desk, 'light');
+    const { page, complaints, close } = await open(browser, desk, 'light');
     onTestFinished(async () => {
         await close();
         expect(complaints).toEqual([]);

@@ -3,14 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
-import { browse, chooseFromMenu, desk, go, openPrivate, openTab, unsound, visitLive } from '../support/page';
+import { browse, chooseFromMenu, desk, go, open, openTab, unsound, visitLive } from '../support/page';
 import { button, doneMarks } from '../support/puzzles';
 
 const [own, browser] = await Promise.all([ownObserver(), browse()]);
 afterAll(() => browser.close());
 
 it('leads along the route, and opens an assignment under its own title', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light');
     await visitLive(page, own.address, '#/');
     await page.getByRole('link', { name: 'the short route to Raft', exact: true }).click();
     const steps = page.locator('.course .toc-card');
@@ -36,7 +36,7 @@ it('leads along the route, and opens an assignment under its own title', async (
 });
 
 it('draws each node of a quorum sandbox once, and leads back to it from the menu', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, own.address, '#/sandbox/quorum/5/sim');
     await page.getByText('background requests').waitFor();
     await button(page, 'Write').click();
@@ -50,7 +50,7 @@ it('draws each node of a quorum sandbox once, and leads back to it from the menu
 });
 
 it('disables a task’s button, with a reason, until its target suits it', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light');
     await visitLive(page, own.address, '#/task/byzantine/too-many-liars');
     const group = page.getByRole('group', { name: 'Actions on the selected node' });
     await group.getByText('Select a target other than replica A').waitFor();
@@ -63,7 +63,7 @@ it('disables a task’s button, with a reason, until its target suits it', async
 });
 
 it('heads an experiment with its own lab, and saves a replay link for the grade', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, own.address, '#/lab/consistency-models/chapter/sandbox/sim?experiment=break-both');
     await page.getByRole('heading', { level: 1, name: 'Consistency Models' }).waitFor({ state: 'attached' });
     await page.getByRole('group', { name: "Bob's second" }).getByRole('button', { name: 'F2' }).click();

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, describe, expect, it } from 'vitest';
-import { captionOf, choicesOf, dragPlayhead, guideNames, loadedFigures, stepToEnd } from '../support/guides';
+import { captionOf, choicesOf, dragPlayhead, loadedFigures, stepToEnd } from '../support/guides';
+import { editableFiguresOf, expectEveryFigureDrawn, guideNames } from '../support/guides';
 import { inTerminal, ownObserver } from '../support/observer';
 import { axe, browse, desk, go, hand, open, unsound, visit } from '../support/page';
 
@@ -57,22 +58,13 @@ const firstWith = (page: Page, selector: string): Locator =>
     page.locator('figure', { has: page.locator(selector) }).first();
 
 describe('the built-in guides', () => {
-    it('all open, and draw every figure', async () => {
+    // editable.test.ts opens the others.
+    it('that have no editable run open, and draw every figure', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
-        await visit(page, own.address, '#/');
-        for (const name of guideNames) {
+        await visit(page, own.address, '#/notebook');
+        for (const name of guideNames.filter((guide) => editableFiguresOf(guide).length === 0)) {
             await go(page, `#/guide/${name}`);
-            await page.locator(`.essay[data-guide="${name}"]`).waitFor();
-            await page.waitForFunction(() => !document.querySelector('figure[aria-busy=true]'));
-            await page.waitForFunction(() =>
-                [...document.querySelectorAll('.figure-canvas')].every((box) =>
-                    box.querySelector('.picture, [role=alert]'),
-                ),
-            );
-            await page.waitForFunction(
-                () => !document.querySelector('figure[data-kind=editable]:not(:has(.run-diagram))'),
-            );
-            expect(await page.locator('figure [role=alert]').allInnerTexts(), name).toEqual([]);
+            await expectEveryFigureDrawn(page, name);
         }
         expect(complaints).toEqual([]);
     });
@@ -190,21 +182,6 @@ describe('the built-in guides', () => {
         await vectors.getByRole('button', { name: 'Look up' }).click();
         expect(await vectors.getByRole('alert').innerText()).toContain('no result for this text');
         expect(complaints).toEqual([]);
-    });
-
-    it('draw the whole ring of a leader on a phone', async () => {
-        const { page } = await open(browser, hand, 'dark');
-        await visit(page, own.address, '#/guide/raft');
-        await loadedFigures(page);
-        await page.locator('.crown').first().waitFor();
-        const margins = await page
-            .locator('.crown')
-            .evaluateAll((rings) =>
-                rings.map(
-                    (ring) => ring.getBoundingClientRect().left - ring.closest('svg')!.getBoundingClientRect().left,
-                ),
-            );
-        expect(Math.min(...margins)).toBeGreaterThanOrEqual(0);
     });
 
     it('fit a phone, and are recorded once every prediction has an answer', async () => {

@@ -1,4 +1,5 @@
-// A learner's way through a lab, and what Orrery remembers of it.
+// A learner's way through a lab, and what Orrery remembers of it. The rules are in notebook.test.ts and path.test.ts
+// of observer/ui/tests.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +7,19 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { solveDesign } from '../support/design';
 import { startObserver, type Observer } from '../support/observer';
-import { browse, desk, expectDrawn, go, hand, openPrivate, openTab, runOf, unsound, visitLive } from '../support/page';
+import {
+    browse,
+    desk,
+    expectDrawn,
+    go,
+    hand,
+    open,
+    openPrivate,
+    openTab,
+    runOf,
+    unsound,
+    visitLive,
+} from '../support/page';
 import { serve } from '../support/plain';
 import { button, continueLink, doneMarks, exercise, idle, solvedMark, solvePuzzles } from '../support/puzzles';
 import { walk } from '../support/reader';
@@ -60,7 +73,7 @@ async function solveFirstPuzzle(page: Page): Promise<void> {
 
 it('completes a lab on real processes, with a restart on another port, and grades the hand-in', async () => {
     const first = await startObserver([]);
-    const before = await openPrivate(browser, desk, 'light', 'no-preference');
+    const before = await open(browser, desk, 'light', 'no-preference');
     await visitLive(before.page, first.address, '#/tasks');
     await before.page.getByLabel('Your name or student ID').fill('Student 1');
     await link(before.page, /^Contents$/).click();
@@ -78,7 +91,7 @@ it('completes a lab on real processes, with a restart on another port, and grade
     cpSync(join(first.folder, 'orrery/notebook'), join(folder, 'orrery/notebook'));
     const second = await observerForTest([], folder);
     await first.end();
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, second.address, '#/');
     await page.getByText('Lab 4 of 28: Lamport Clocks, Exercise 5').waitFor();
     await link(page, /Lamport Clocks.*4 of 6 exercises solved/).waitFor();
@@ -116,11 +129,16 @@ it.runIf(site)('completes a lab of a course on the static site, on a phone', asy
     const served = await serve(site);
     onTestFinished(served.end);
     const { page, complaints } = await openPrivate(browser, hand, 'dark', 'no-preference');
+    // Version 1.3 kept solved puzzles in the browser. The last puzzle is left to do.
+    await page.addInitScript(() =>
+        localStorage.setItem('orrery-puzzles cap/by-hand', '["stale-read","vanish","refuse"]'),
+    );
     await visitLive(page, served.address, '#/course/interview');
     await link(page, /^5 .*CAP/).click();
     await walk(page);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await continueLink(page).click();
+    await hasSolved(page, 3);
     await solvePuzzles(page);
     const solved = await doneMarks(page).count();
     await continueLink(page).click();
@@ -139,7 +157,7 @@ it.runIf(site)('completes a lab of a course on the static site, on a phone', asy
 
 it('opens each puzzle on a clean scene, and restores moves and results in a new tab', async () => {
     const { address } = await observerForTest();
-    const { page, context, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, context, complaints } = await open(browser, desk, 'light');
     await visitLive(page, address, puzzles);
     await solveFirstPuzzle(page);
     await continueLink(page).click();
@@ -166,17 +184,11 @@ it('opens each puzzle on a clean scene, and restores moves and results in a new 
     expect(complaints).toEqual([]);
 });
 
-it('reports a failed save, records nothing for a spectator, and imports old progress in a second tab', async () => {
+it('reports a failed save, but not to a spectator', async () => {
     const { address, lookingAddress, folder } = await observerForTest(['--watch']);
-    const [{ page, context }, spectator] = [
-        await openPrivate(browser, desk, 'light'),
-        await openPrivate(browser, desk, 'dark'),
-    ];
-    const storeAsVersion13 = (name: string): void =>
-        localStorage.setItem('orrery-puzzles lamport-clock/by-hand', JSON.stringify([name, 'unknown']));
+    const [{ page }, spectator] = [await open(browser, desk, 'light'), await open(browser, desk, 'dark')];
     await visitLive(page, address, puzzles);
     await idle(page);
-    await spectator.page.addInitScript(storeAsVersion13, 'false-cause');
     await visitLive(spectator.page, lookingAddress, `#/run/${await runOf(page)}`);
 
     const notebook = join(folder, 'orrery/notebook');
@@ -190,16 +202,11 @@ it('reports a failed save, records nothing for a spectator, and imports old prog
 
     await button(page, 'Try again').click();
     await hasSolved(page, 1);
-
-    const other = await context.newPage();
-    await other.addInitScript(storeAsVersion13, 'wall-clock');
-    await visitLive(other, address, '#/lab/lamport-clock?summary');
-    await hasSolved(other, 2);
 });
 
 it('reports and retries a failed save of what the observer records by itself', async () => {
     const { address, folder } = await observerForTest();
-    const { page } = await openPrivate(browser, desk, 'light');
+    const { page } = await open(browser, desk, 'light');
     const notebook = join(folder, 'orrery/notebook');
     mkdirSync(notebook, { recursive: true });
     await visitLive(page, address, '#/task/heartbeat/mutual-suspicion');
@@ -216,10 +223,7 @@ it('reports and retries a failed save of what the observer records by itself', a
 
 it('gives no credit for Show me in another browser, even after Undo', async () => {
     const { address } = await observerForTest();
-    const [{ page }, { page: other }] = [
-        await openPrivate(browser, desk, 'light'),
-        await openPrivate(browser, desk, 'light'),
-    ];
+    const [{ page }, { page: other }] = [await open(browser, desk, 'light'), await open(browser, desk, 'light')];
     await visitLive(page, address, puzzles);
     await button(page, 'Show me').click();
     await exercise(page).locator('li.here.shown').waitFor();
@@ -231,27 +235,24 @@ it('gives no credit for Show me in another browser, even after Undo', async () =
     expect(await doneMarks(other).count()).toBe(0);
 });
 
-it('gives no credit to a classmate who returns to a solved run', async () => {
-    const { page } = await openPrivate(browser, desk, 'light');
+it('starts over for a classmate who returns to a solved run', async () => {
+    const { page } = await open(browser, desk, 'light');
     const name = page.getByLabel('Your name or student ID');
     await visitLive(page, (await observerForTest()).address, '#/tasks');
     await name.fill('Student 1');
     await go(page, puzzles);
     await solveFirstPuzzle(page);
     await hasSolved(page, 1);
-    const run = await runOf(page);
     await go(page, '#/tasks');
     await name.fill('Student 2');
     await name.press('Enter');
     await page.goBack();
     await hasMoves(page, 0);
-    await go(page, `#/run/${run}?puzzle=skip`);
-    await page.getByText('This run was started under another name').waitFor();
     expect(await doneMarks(page).count()).toBe(0);
 });
 
 it.each([{ width: 720, height: 450 }, hand])('keeps the focus in view in a puzzle at $width px', async (size) => {
-    const { page } = await openPrivate(browser, size, 'light');
+    const { page } = await open(browser, size, 'light');
     await visitLive(page, (await observerForTest()).address, puzzles);
     await page.getByRole('heading', { level: 1, name: /^Lamport Clocks.*: \w/ }).waitFor();
     await idle(page);
@@ -277,7 +278,7 @@ it.each([{ width: 720, height: 450 }, hand])('keeps the focus in view in a puzzl
 });
 
 it('credits the next experiment if the learner does it without pressing Next', async () => {
-    const { page } = await openPrivate(browser, desk, 'light');
+    const { page } = await open(browser, desk, 'light');
     await visitLive(page, (await observerForTest()).address, '#/lab/circuit-breaker/chapter/sandbox/sim');
     await button(page, 'Hung').click();
     await hasSolved(page, 1);

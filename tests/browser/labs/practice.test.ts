@@ -14,7 +14,7 @@ describe('practice', () => {
         const { page, complaints } = await open(browser, hand, 'dark');
         const problemSet = '#/tasks?item=practice:paxos/paxos-ballots:2';
         await visit(page, own.address, problemSet);
-        await page.getByRole('link', { name: /Paxos ballots/ }).click();
+        await page.getByRole('link', { name: /^Exercise .*Paxos ballots/ }).click();
         const practice = page.getByRole('region', { name: 'Paxos ballots' });
         await practice.getByRole('button', { name: 'Check my answers' }).click();
         await practice.getByText('“Ballot 2” needs an answer.').waitFor();

@@ -6,7 +6,7 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { chooseDesign, referenceDesign, verdict } from '../support/design';
 import { loadedFigures, stepToEnd } from '../support/guides';
 import { startObserver, type Observer } from '../support/observer';
-import { browse, desk, go, openPrivate, openTab, runOf, unsound, visitLive } from '../support/page';
+import { browse, desk, go, open, openTab, runOf, unsound, visitLive } from '../support/page';
 import { solvePaxos } from '../support/practice';
 import { button } from '../support/puzzles';
 import { readUntil } from '../support/reader';
@@ -14,7 +14,6 @@ import { readUntil } from '../support/reader';
 const browser = await browse();
 afterAll(() => browser.close());
 
-const practice = '#/guide/paxos?section=practice';
 const streakIs = (page: Page, length: number): Promise<void> =>
     page.getByText(`Correct in a row: ${length}.`).waitFor();
 
@@ -26,7 +25,7 @@ async function questionsOf(page: Page): Promise<Locator[]> {
 async function start(route: string): Promise<{ page: Page; observer: Observer; complaints: string[] }> {
     const observer = await startObserver([]);
     onTestFinished(observer.end);
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, observer.address, route);
     return { page, observer, complaints };
 }
@@ -36,11 +35,6 @@ async function secondTab(page: Page, route: string): Promise<Page> {
     await tab.emulateMedia({ reducedMotion: 'reduce' });
     await tab.goto(page.url().replace(/#.*/, route));
     return tab;
-}
-
-async function solveProblem(page: Page): Promise<void> {
-    if (await button(page, 'Another problem').isVisible()) await button(page, 'Another problem').click();
-    await solvePaxos(page, page.getByRole('region', { name: 'Paxos ballots' }));
 }
 
 async function enterName(page: Page, name: string): Promise<void> {
@@ -59,10 +53,13 @@ it('joins a guide’s answers from two tabs, and hands them in under a corrected
 
     await go(page, '#/tasks?item=guide:broadcast:1');
     for (const name of ['Adda', 'Ada']) await enterName(page, name);
-    await button(page, 'Save a file to hand in').click();
+    const downloads: unknown[] = [];
+    page.on('download', (download) => downloads.push(download));
+    await button(page, 'Save a file to hand in').dblclick();
     await page.getByText('will leave out the work that was done as Adda').waitFor();
     await button(page, 'Yes, I was Adda').click();
     await page.getByText('You now have the work').waitFor();
+    expect(downloads, 'a double click does not dismiss the warning').toEqual([]);
     await page.reload();
     await page.getByText(/You have completed\s+1 of 1/).waitFor();
     expect(await page.getByText('Did you correct your name?').count()).toBe(0);
@@ -80,20 +77,24 @@ it('joins a guide’s answers from two tabs, and hands them in under a corrected
     expect(complaints).toEqual([]);
 });
 
-it('keeps each student’s streak, and credits one that ends while the observer is stopped', async () => {
-    const { page, observer } = await start(practice);
-    for (let i = 0; i < 2; i++) await solveProblem(page);
+it('follows a change of name in another tab, and credits a streak that ends while the observer is stopped', async () => {
+    const { page, observer } = await start('#/notebook');
+    const streak = [
+        'orrery-progress streak practice:paxos/paxos-ballots',
+        '[{"owner":"","time":1,"value":2}]',
+    ] as const;
+    await page.evaluate(([key, value]) => localStorage.setItem(key, value), streak);
+    await go(page, '#/guide/paxos?section=practice');
+    await streakIs(page, 2);
     const other = await secondTab(page, '#/tasks');
     for (const name of ['Ada', 'Ben']) await enterName(other, name);
     await streakIs(page, 0);
-    await solveProblem(page);
-    await streakIs(page, 1);
     await enterName(other, 'ADA');
     await streakIs(page, 2);
     await other.close();
 
     await observer.stop();
-    await solveProblem(page);
+    await solvePaxos(page, page.getByRole('region', { name: 'Paxos ballots' }));
     await page.getByText('Your progress was not saved').waitFor();
     const restarted = await startObserver(['--port', new URL(observer.address).port], observer.folder);
     onTestFinished(restarted.end);

@@ -1,21 +1,14 @@
 // Raft's stage in Chromium: a leader killed with a click on it, a node that comes later, what is scrubbed, and both
 // widths and themes.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Browser, Page } from 'playwright-core';
-import { startObserver, type Observer } from '../support/observer';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { ownObserver } from '../support/observer';
 import { actOn, axe, browse, desk, expectDrawn, hand, open, visitLive } from '../support/page';
 import { choose, nodeButton, showView } from '../support/picture';
 import { paused } from '../support/simulation';
 
-let browser: Browser;
-let live: Observer;
-beforeAll(async () => {
-    [browser, live] = await Promise.all([browse(), startObserver([])]);
-});
-afterAll(async () => {
-    await browser?.close();
-    await live?.end();
-});
+const [live, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
 
 const leads = '.pdisc.leads';
 /** Who leads now, other than `but`. */
@@ -64,18 +57,18 @@ describe('raft', () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visitLive(page, live.address, '#/sandbox/raft/sim/3?fast&seed=11');
         const run = await paused(live, page);
-        await run.runFor(1);
+        await run.skip(1);
         const first = await leader(page);
         run.orrery('add');
-        await run.runFor(0.1);
+        await run.skip(0.3);
         await page.locator('.pdisc').nth(3).waitFor();
         run.orrery('link', first, 'all', '--cut');
-        await run.runFor(2);
+        await run.skip(2);
         await page.locator('.link.cut').first().waitFor({ state: 'attached' });
         await leader(page, first);
         await expectDrawn(page, 'raft-cut');
         expect(run.orrery('heal')).toMatch(/^e\d+ +heal/);
-        await run.runFor(1);
+        await run.skip(1);
         await page.locator('.link.cut').first().waitFor({ state: 'detached' });
         await page.waitForFunction(() => document.querySelectorAll('.pdisc.leads').length === 1);
 
@@ -95,7 +88,7 @@ describe('raft', () => {
     it.each(looks)('can be read and used: %s', async (name, size, theme) => {
         const { page, complaints } = await open(browser, size, theme);
         await visitLive(page, live.address, '#/sandbox/raft/sim/7?fast');
-        await (await paused(live, page)).runFor(1);
+        await (await paused(live, page)).skip(1);
         await leader(page);
         await page.locator('.picture .committed').first().waitFor();
         await page.evaluate(() => document.fonts.ready);

@@ -66,7 +66,8 @@ it('has a link for every walkthrough, sandbox and board with an earlier revision
         ...links.puzzles.map(({ name }) => `${name}/by-hand`),
     ];
     expect(revised).not.toEqual([]);
-    expect(revised.filter((name) => !linked.includes(name))).toEqual([]);
+    const isWhatIf = (name: string): boolean => name.includes('/what-if'); // tests/labs/what_if.py pins those links.
+    expect(revised.filter((name) => !linked.includes(name) && !isWhatIf(name))).toEqual([]);
 });
 
 it('plays chapters to their end, with the steps that they had then and a picture for every caption', () =>

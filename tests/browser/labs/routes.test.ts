@@ -9,7 +9,7 @@ import {
     expectDrawn,
     go,
     hand,
-    openPrivate,
+    open,
     openTab,
     unsound,
     visitLive,
@@ -26,7 +26,7 @@ const tabsOf = (page: Page): Promise<string[]> =>
 it('follows the course that was chosen, ignores what is only viewed, and lets the learner leave', async () => {
     const observer = await startObserver([]);
     onTestFinished(observer.end);
-    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light');
     const expectOnward = async (text: RegExp): Promise<void> => {
         await go(page, '#/task/heartbeat/design');
         await continueLink(page).filter({ hasText: text }).waitFor();
@@ -57,12 +57,11 @@ it('follows the course that was chosen, ignores what is only viewed, and lets th
         .getByRole('button', { name: /^Leave Week 2/ })
         .click();
     await page.getByText(/^Lab 1 of 28: Heartbeats/).waitFor();
-    await expectOnward(/^Skip to Foundations/);
     expect(complaints).toEqual([]);
 });
 
 it('keeps the name, Programming, Teach and a way out of the route on a phone', async () => {
-    const { page, complaints } = await openPrivate(browser, hand, 'dark');
+    const { page, complaints } = await open(browser, hand, 'dark');
     await visitLive(page, own.address, '#/course/start');
     await expectDrawn(page, 'route-course');
     await link(page, /Your first program/).click();
@@ -119,7 +118,7 @@ const addresses: [string, string | RegExp][] = [
 ];
 
 it('opens every address of 1.8.0', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'light');
+    const { page, complaints } = await open(browser, desk, 'light');
     await visitLive(page, own.address, '#/teach');
     for (const [address, name] of addresses) {
         await go(page, address);

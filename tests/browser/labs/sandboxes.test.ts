@@ -120,7 +120,7 @@ it('lists the learner’s faults as they are now', async () => {
     const faults = page.getByRole('region', { name: 'Your faults' });
     await visitLive(page, own.address, `${routeOf('quorum')}?experiment=one-reply`);
     await faults.getByText('Click a node').waitFor();
-    const run = await runOf(page); // Another test's page may still be watching its own run.
+    const run = await runOf(page);
     own.orrery('cut', 'n1,n4/n2,n3,n5', '--run', run);
     await faults.getByText('replica A and the writer are partitioned from the other nodes').waitFor();
     await page.locator('.account .kicker', { hasText: 'Network partition' }).waitFor(); // No attempt has started.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { ownObserver } from '../support/observer';
-import { browse, desk, expectDrawn, go, hand, openPrivate, unsound, visitLive } from '../support/page';
+import { browse, desk, expectDrawn, go, hand, open, openPrivate, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
 import { button } from '../support/puzzles';
 
@@ -21,11 +21,14 @@ const link = (within: Page | Locator, name: string | RegExp): Locator => within.
 const week = (page: Page, number: number): Locator => page.getByRole('listitem').filter({ hasText: `Week ${number}:` });
 const queryOf = (address: string): string[] => [...new URLSearchParams(address.split('?')[1])].map(String).sort();
 
+const gradedLinks = files.map(
+    (file) => /#\/tasks\S+/.exec(observer.orrery('tasks', '--problem-set', join(folder, file)))?.[0] ?? '',
+);
+
 async function expectGradedProblemSets(page: Page): Promise<void> {
-    for (const [i, file] of files.entries()) {
-        const printed = /#\/tasks\S+/.exec(observer.orrery('tasks', '--problem-set', join(folder, file)))?.[0];
+    for (const [i, printed] of gradedLinks.entries()) {
         const shown = await link(week(page, i + 1), 'Open the problem set').getAttribute('href');
-        expect(queryOf(shown ?? ''), file).toEqual(queryOf(printed ?? ''));
+        expect(queryOf(shown ?? ''), files[i]).toEqual(queryOf(printed));
     }
 }
 
@@ -50,7 +53,7 @@ async function teachThirdWeek(page: Page): Promise<void> {
 }
 
 it('opens a week, counts a solved puzzle, and shows the answers only to the teacher', async () => {
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, observer.address, '#/');
     await link(page, /^A semester/).click();
     await week(page, 3).getByText('0 of 8 items done').waitFor();

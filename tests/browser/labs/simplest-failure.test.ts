@@ -1,8 +1,8 @@
 // The search for the simplest failure, in a custom cluster and in the experiments that break a rule.
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, describe, expect, it } from 'vitest';
 import { ownObserver } from '../support/observer';
-import { browse, desk, expectDrawn, hand, openPrivate, unsound, visitLive } from '../support/page';
+import { browse, desk, expectDrawn, hand, open, openPrivate, unsound, visitLive } from '../support/page';
 import { serve } from '../support/plain';
 import { button, exercise, solvedMark } from '../support/puzzles';
 
@@ -60,44 +60,48 @@ describe.each([
         expect(await page.locator('.account li').nth(1).textContent()).toContain('cut the power to n1');
         expect(complaints).toEqual([]);
     });
-
-    it('compares a failure with the same run under the rule, and credits the experiment', async () => {
-        const { page, complaints } = await openPrivate(browser, size, 'light');
-        await visitLive(page, address, '#/lab/raft?overview');
-        await page.getByRole('link', { name: /Break a rule/ }).click();
-        await breakRule(page, 'Reads go through the leader', 'Nothing, because');
-        await page
-            .getByRole('region', { name: 'Without the rule' })
-            .getByText(/^GET.* no value$/)
-            .waitFor();
-        await page
-            .getByRole('region', { name: 'With the rule' })
-            .getByText(/^GET.* waiting$/)
-            .waitFor();
-        await page.getByText('Your prediction was incorrect.').waitFor();
-        await page.getByText('The correct answer is “A read misses a write').waitFor();
-        expect(await solvedMark(page).count()).toBe(0);
-        await button(page, 'Choose another rule').click();
-        await breakRule(page, 'Reads go through the leader', 'A read misses a write');
-        await exercise(page).locator('header li.here.done').waitFor();
-        await expectDrawn(page, `break-a-rule-${size.width}`);
-        expect(await unsound(page)).toEqual([]);
-        expect(complaints).toEqual([]);
-    });
 });
 
-it('finds every step and the correct prediction of each rule in the real runs', async () => {
+/** Checks the comparison for the rule "Reads go through the leader". */
+async function expectStaleRead(page: Page): Promise<void> {
+    const run = (name: string): Locator => page.getByRole('region', { name });
+    await run('Without the rule')
+        .getByText(/^GET.* no value$/)
+        .waitFor();
+    await run('With the rule')
+        .getByText(/^GET.* waiting$/)
+        .waitFor();
+    await exercise(page).locator('header li.here.done').waitFor();
+    await expectDrawn(page, `break-a-rule-${page.viewportSize()?.width}`);
+    expect(await unsound(page)).toEqual([]);
+}
+
+it.runIf(served)('compares a failure with the same run under the rule on the static site', async () => {
+    const { page, complaints } = await openPrivate(browser, hand, 'light');
+    await visitLive(page, served!.address, '#/lab/raft?overview');
+    await page.getByRole('link', { name: /Break a rule/ }).click();
+    await breakRule(page, 'Reads go through the leader', 'A read misses a write');
+    await expectStaleRead(page);
+    expect(complaints).toEqual([]);
+});
+
+it('finds every step of each rule in the real runs, and credits only a correct prediction', async () => {
     const rules = {
         'The election restriction': 'A new leader erases a write',
         'Durable votes': 'Two leaders are elected',
         'Durable entries': 'A server loses an entry',
         'Reads go through the leader': 'A read misses a write',
     };
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'light');
     await visitLive(page, own.address, '#/lab/raft?rules');
     await page.getByText('Which rule').waitFor();
     expect(await page.locator('button.rule b').allInnerTexts()).toEqual(Object.keys(rules));
+    await breakRule(page, 'Reads go through the leader', 'Nothing, because');
+    await page.getByText('Your prediction was incorrect.').waitFor();
+    await page.getByText('The correct answer is “A read misses a write').waitFor();
+    expect(await solvedMark(page).count()).toBe(0);
     for (const [rule, prediction] of Object.entries(rules)) {
+        await button(page, 'Choose another rule').click();
         await breakRule(page, rule, prediction, true);
         await page.getByText('Your prediction was correct.').waitFor();
         if (rule === 'The election restriction')
@@ -106,14 +110,14 @@ it('finds every step and the correct prediction of each rule in the real runs', 
                 .getByText(/lost (the )?(acknowledged )?x=/)
                 .first()
                 .waitFor();
-        await button(page, 'Choose another rule').click();
     }
+    await expectStaleRead(page);
     expect(complaints).toEqual([]);
 });
 
 it('draws two chosen values for each rule of Paxos that is removed', async () => {
     const rules = { 'Promises are binding': 'A delayed request', 'The highest ballot wins': 'An abandoned value' };
-    const { page, complaints } = await openPrivate(browser, desk, 'dark');
+    const { page, complaints } = await open(browser, desk, 'dark');
     await visitLive(page, own.address, '#/lab/paxos?rules');
     for (const [rule, prediction] of Object.entries(rules)) {
         await breakRule(page, rule, prediction);

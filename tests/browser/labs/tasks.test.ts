@@ -154,7 +154,7 @@ describe('tasks', () => {
         await page.getByLabel('Crash the coordinator before').selectOption('send Commit');
         await page.getByRole('button', { name: 'Send a payment' }).click();
         await received(run, 'pay Amy');
-        await run.runFor(12);
+        await run.skip(12.5);
         await page.locator('.measurements').getByText('$300').waitFor();
         await page.getByRole('button', { name: 'Timeline', exact: true }).click();
         await page

@@ -224,7 +224,11 @@ describe('a chapter', () => {
         const { page, complaints } = await open(browser, desk, 'light', 'no-preference');
         const lab = labNamed('heartbeat');
         await openRecording(own, page, lab);
-        await walk(page);
+        for (let step = 1; step <= lab.beats; step++) {
+            await page.locator(`.say[data-scene^="${step}"]`).waitFor();
+            await page.keyboard.press(']');
+        }
+        await page.locator('.takeaways').waitFor();
         expect(await page.locator('.takeaways tbody tr').count()).toBeGreaterThan(1);
         await page.locator('.takeaways .term', { hasText: 'failover' }).click();
         await page.locator('.takeaways .gloss').waitFor();

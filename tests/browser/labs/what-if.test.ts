@@ -44,7 +44,7 @@ it('shares a plan that was made by gestures, and shows its title as text', async
     expect(printed).toContain(verdict);
     expect(complaints).toEqual([]);
 
-    const reader = await openPrivate(browser, { width: 390, height: 664 }, 'dark');
+    const reader = await open(browser, { width: 390, height: 664 }, 'dark');
     await visit(reader.page, own.address, link);
     expect(await verdictOf(reader.page)).toBe(verdict);
     const intro = await reader.page.getByRole('region', { name: 'About this link' }).innerText();

@@ -180,8 +180,11 @@ describe('every page', () => {
         await visit(page, address, '#/');
         for (const [name, route, sign] of pages) {
             await go(page, route);
+            if (route.includes('/sim/')) {
+                await page.waitForURL(/run=/); // Until then, the page may still show the previous run.
+                await (await paused(own, page)).skip(1);
+            }
             await page.locator(sign).first().waitFor();
-            if (route.includes('/sim/')) await paused(own, page);
             await expectDrawn(page, `${name}-${size.width}`);
             expect(await unsound(page), name).toEqual([]);
         }

@@ -1,14 +1,14 @@
 // Fork here: the past of a simulated run once more, another fault, and both futures side by side.
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { Browser, Page } from 'playwright-core';
-import { startObserver, type Observer } from '../support/observer';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { Page } from 'playwright-core';
+import { ownObserver, startObserver } from '../support/observer';
 import { axe, browse, chooseFromMenu, desk, expectDrawn, go, hand, open, openPrivate, seed, silent, visit } from '../support/page';
 import { killByKeys, paused, pausedHeartbeats } from '../support/simulation';
 
-let browser: Browser;
-let live: Observer;
+const [live, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
 
 async function fork(page: Page, line: string): Promise<void> {
     await page.keyboard.press('f');
@@ -20,14 +20,6 @@ async function fork(page: Page, line: string): Promise<void> {
 }
 
 describe('fork here', () => {
-    beforeAll(async () => {
-        [browser, live] = await Promise.all([browse(), startObserver([])]);
-    });
-    afterAll(async () => {
-        await browser.close();
-        await live.end();
-    });
-
     it('shows both futures, of a run that goes on', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, live.address, '#/sandbox/heartbeat/sim/3');

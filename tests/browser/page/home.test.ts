@@ -1,6 +1,7 @@
 // The home page's cluster, as a visitor uses it.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Browser, Page } from 'playwright-core';
+import { expectDrawing } from '../support/frames';
 import { ownObserver, startObserver } from '../support/observer';
 import { browse, desk, open, openPrivate } from '../support/page';
 
@@ -12,6 +13,10 @@ beforeAll(async () => {
 afterAll(() => browser.close());
 
 const leaderOf = (page: Page) => page.getByRole('button', { name: /^Kill n\d, leader$/ });
+
+async function expectPainting(page: Page, isExpected: boolean): Promise<void> {
+    await expectDrawing(page.workers()[0] ?? (await page.waitForEvent('worker')), isExpected);
+}
 
 it('elects a new leader after a tap, and continues that run in the sandbox', async () => {
     const { page, complaints } = await open(browser, { width: 390, height: 664 }, 'light');
@@ -38,11 +43,12 @@ it('stops its clock and its drawing while it is out of view', async () => {
         ),
     );
     await page.goto(own.address);
-    await page.locator('.live-cluster .beacon').waitFor({ state: 'attached' });
+    await expectPainting(page, true);
+    await expectDrawing(page, false); // The page itself draws only after an event.
     await page.locator('.toc-card').first().waitFor(); // Until then, the page is too short to scroll.
     await page.mouse.wheel(0, 2000);
     await stopped;
-    expect(await page.locator('.live-cluster .beacon').count()).toBe(0);
+    await expectPainting(page, false);
     await page.mouse.wheel(0, -2000);
     await leaderOf(page).click();
     await page.getByText('it is the new leader').waitFor();
@@ -51,12 +57,11 @@ it('stops its clock and its drawing while it is out of view', async () => {
 it('stops its drawing while the search is open', async () => {
     const { page } = await open(browser, desk, 'dark');
     await page.goto(own.address);
-    const beacon = page.locator('.live-cluster .beacon');
-    await beacon.waitFor({ state: 'attached' });
+    await expectPainting(page, true);
     await page.getByRole('button', { name: 'Search' }).click();
-    await beacon.waitFor({ state: 'detached' });
+    await expectPainting(page, false);
     await page.getByRole('button', { name: 'Close' }).click();
-    await beacon.waitFor({ state: 'attached' });
+    await expectPainting(page, true);
 });
 
 it('lists the labs after the cluster has started, even if the observer answers before the page has loaded', async () => {

@@ -5,9 +5,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, it, onTestFinished } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { bin, startObserver } from '../support/observer';
 import { browse, desk, open, seed } from '../support/page';
+
+const browser = await browse();
+afterAll(() => browser.close());
 
 // Every node counts from 1, so two nodes generate the same IDs.
 const program = `
@@ -27,9 +30,7 @@ it("shows a program's state and log, and opens its failure", async () => {
     const env = { ...process.env, XDG_RUNTIME_DIR: folder, XDG_STATE_HOME: folder };
     const orrery = spawn('setpriv', ['--pdeathsig', 'TERM', ...words], { env, stdio: ['ignore', 'pipe', 'inherit'] });
     const exited = once(orrery, 'exit');
-    const browser = await browse();
     onTestFinished(async () => {
-        await browser.close();
         orrery.kill('SIGTERM');
         await exited;
         rmSync(folder, { recursive: true, force: true });
@@ -104,11 +105,7 @@ it.each([
         ['replay', recording, '--page', '--at', /--at (e\d+)/.exec(report)?.[1] ?? report],
         folder,
     );
-    const browser = await browse();
-    onTestFinished(async () => {
-        await browser.close();
-        await observer.end();
-    });
+    onTestFinished(observer.end);
     const { page, complaints } = await open(browser, desk, 'dark');
     await page.goto(observer.address);
     await page.getByRole('button', { name: 'What happened' }).click();

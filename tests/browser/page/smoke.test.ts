@@ -73,8 +73,8 @@ describe('on real processes', () => {
     it('shows fifty nodes as a roster, and one alone as such', async () => {
         const { page, complaints } = await open(browser, desk, 'dark');
         await visit(page, address, '#/sandbox/heartbeat/sim/50');
+        await (await paused(own, page)).skip(1);
         await page.locator('.roster li').nth(48).waitFor();
-        await paused(own, page);
         await page.getByRole('button', { name: /^n7 / }).click();
         await page.getByRole('article', { name: /^n7: phi/ }).waitFor();
         await expectDrawn(page, 'state-fifty');

@@ -1,22 +1,14 @@
 // Message by message, on a simulated cluster: hold, look at what is held, deliver one, lose one, go on.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Browser, Locator } from 'playwright-core';
-import { startObserver, type Observer } from '../support/observer';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { Locator } from 'playwright-core';
+import { ownObserver } from '../support/observer';
 import { axe, browse, desk, expectDrawn, go, hand, open, visit } from '../support/page';
 import { paused, pausedHeartbeats } from '../support/simulation';
 
-let browser: Browser;
-let live: Observer;
+const [live, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
 
 describe('message by message', () => {
-    beforeAll(async () => {
-        [browser, live] = await Promise.all([browse(), startObserver([])]);
-    });
-    afterAll(async () => {
-        await browser.close();
-        await live.end();
-    });
-
     const lineOf = async (held: Locator): Promise<string> => (await held.getByRole('button', { name: /^Deliver: Heartbeat/ }).getAttribute('title')) ?? '';
 
     it('holds, lists, delivers, loses and lets go', async () => {
@@ -62,8 +54,8 @@ describe('message by message', () => {
         const { page, complaints } = await open(browser, desk, 'light');
         await visit(page, live.address, '#/sandbox/raft/sim');
         const toggle = page.getByRole('button', { name: 'Hold messages' });
-        await toggle.waitFor();
         const run = await paused(live, page); // A slow page would fall ever further behind the clients' traffic.
+        await run.skip(1);
         await toggle.click();
         const sheet = page.getByRole('region', { name: 'Held messages' });
         await sheet.waitFor();

@@ -1,23 +1,17 @@
 // Tests the page's command line with a keyboard and with touch.
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Browser, Page } from 'playwright-core';
-import { startObserver, type Observer } from '../support/observer';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { ownObserver } from '../support/observer';
 import { browse, desk, expectDrawn, hand, open, unsound, visit, type Opened } from '../support/page';
+import { paused } from '../support/simulation';
 
-let browser: Browser;
-let live: Observer;
+const [live, browser] = await Promise.all([ownObserver(), browse()]);
+afterAll(() => browser.close());
 
 describe("the page's command line", () => {
-    beforeAll(async () => {
-        [browser, live] = await Promise.all([browse(), startObserver([])]);
-    });
-    afterAll(async () => {
-        await browser.close();
-        await live.end();
-    });
-
     async function cluster(opened: Opened): Promise<void> {
         await visit(opened.page, live.address, '#/sandbox/kv/sim/3?seed=7');
+        await (await paused(live, opened.page)).skip(0.1); // A slow page would fall behind the clients' traffic.
         await opened.page.getByRole('button', { name: 'Type' }).waitFor();
     }
     /** Submits `line`, or the field's current text if `line` is empty, and returns the result. */

@@ -1,6 +1,6 @@
 // The site in Debian's Firefox, driven by WebDriver BiDi.
-import { describe, expect, it, onTestFinished } from 'vitest';
-import playwright, { type Page } from 'playwright-core';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import playwright, { type Browser, type Page } from 'playwright-core';
 import { serve, type Served } from '../support/plain';
 import { kept } from '../support/storage';
 import { ownObserver } from '../support/observer';
@@ -27,13 +27,12 @@ const firefoxUserPrefs = {
     'browser.newtabpage.enabled': false,
 };
 
+let browser: Browser;
+
+/** Each server has its own port, so the tests share no storage. */
 async function openFirefox(): Promise<{ page: Page; served: Served; complaints: string[] }> {
-    const [browser, served] = await Promise.all([
-        playwright._bidiFirefox.launch({ executablePath, firefoxUserPrefs }),
-        serve(site),
-    ]);
-    onTestFinished(() => browser.close().finally(served.end));
-    const page = await browser.newPage({ viewport: desk });
+    const [page, served] = await Promise.all([browser.newPage({ viewport: desk }), serve(site)]);
+    onTestFinished(() => page.close().finally(served.end));
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(String(error)));
     page.setDefaultTimeout(60_000);
@@ -41,6 +40,11 @@ async function openFirefox(): Promise<{ page: Page; served: Served; complaints: 
 }
 
 describe.runIf(site !== '' && executablePath !== '')('a site in Firefox', () => {
+    beforeAll(async () => {
+        browser = await playwright._bidiFirefox.launch({ executablePath, firefoxUserPrefs });
+        return () => browser.close();
+    });
+
     it('resumes at a question after a reload, and produces the same run as the installed program', async () => {
         const { page, served, complaints } = await openFirefox();
         await page.addInitScript(() => void Object.assign(window, { readerFrameMs: 700 }));

@@ -4,9 +4,8 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { gunzipSync } from 'node:zlib';
-import { afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openWorkbench } from '../../scripts/headless';
 import { checkImports } from '../../scripts/python/build';
 import { linesInStack, Origins } from '../../src/workbench/origins';
@@ -53,7 +52,6 @@ describe.runIf(site !== '')('the Python sandbox', () => {
             stdlib: unpack('python.stdlib'),
         };
     });
-    afterEach(() => setImmediate()); // Vitest fails a worker that ignores its messages for a minute.
 
     /** Returns a function that restarts the program and sends it one request. */
     function prepare(source: string, origins?: Origins): (fields?: object) => Step {

@@ -137,10 +137,11 @@ describe.runIf(site !== '')('a student', () => {
         expect(await handInAndGrade(page)).not.toContain('heartbeat/');
         await press(page, 'Yes, I was Élève Un');
         await page.getByText('You now have the work').waitFor();
-        await page.getByRole('alert').getByText('under your former name').waitFor();
-        expect(await handInAndGrade(page, '--accept-other-names')).toContain('3 of 3');
+        await page.getByText('You have completed 2 of').waitFor();
+        expect(await handInAndGrade(page)).toContain('3 of 3');
 
         await nameField(page).fill('élève un');
+        await expect.poll(() => nameField(other).inputValue()).toBe('élève un');
         await other.getByText('You have completed 2 of').waitFor();
         await press(other, 'Save a file to hand in');
         await other.getByText('will leave out the work that was done as Student 2').waitFor();

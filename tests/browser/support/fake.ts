@@ -283,7 +283,6 @@ export class Fake {
 /** Opens the built page on a stand-in observer. */
 export async function openFake(browser: Browser, fake: Fake, hash: string, size: Size, theme: 'dark' | 'light' = 'dark', asToken = token): Promise<Opened> {
     const opened = await open(browser, size, theme);
-    await opened.context.unrouteAll();
     await serveDist(opened.context);
     await opened.context.routeWebSocket('ws://orrery.test/ws', socket => fake.serve(socket)); // The newest route wins.
     await opened.page.goto(`http://orrery.test/#token=${asToken}&${hash}`);

@@ -25,15 +25,16 @@ export const part =
     (selector: string): Place =>
     (figure) =>
         pointIn(figure.locator(selector).last());
-/** A point near an arrow's tip, because its middle may lie on another lane. */
+/** A point at a share of an arrow's length. By default it is near the tip, because the middle may lie on a lane. */
 export const arrow =
-    (name: string): Place =>
+    (name: string, share?: number): Place =>
     (figure) =>
-        figure.locator(`[data-message="${name}"] .line`).evaluate((line: SVGPathElement): Point => {
-            const { x, y } = line.getPointAtLength(line.getTotalLength() - 16);
+        figure.locator(`[data-message="${name}"] .line`).evaluate((line: SVGPathElement, share): Point => {
+            const length = line.getTotalLength();
+            const { x, y } = line.getPointAtLength(share ? share * length : length - 16);
             const point = new DOMPoint(x, y).matrixTransform(line.getScreenCTM() ?? undefined);
             return [point.x, point.y];
-        });
+        }, share);
 export const [bar, end, never] = [part('.outage .span'), part('.grip.end'), part('.run-diagram .later')];
 
 export const drag =

@@ -1,16 +1,41 @@
 // Reads a guide as a person does.
-import { existsSync, readdirSync } from 'node:fs';
+import { deepStrictEqual } from 'node:assert';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 
 const folder = join(process.env.ORRERY_ROOT ?? '', 'labs');
 export const guideNames = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'guide.md')));
 
+/** The names of a lab's editable runs, including those that its guide does not show. */
+export const editableFiguresOf = (lab: string): string[] =>
+    readdirSync(join(folder, lab), { recursive: true, encoding: 'utf8' })
+        .flatMap((file) => /^figures\/(.*)\.yaml$/.exec(file)?.[1] ?? [])
+        .filter((name) => /^editable:/m.test(readFileSync(join(folder, lab, 'figures', `${name}.yaml`), 'utf8')));
+
+/* By default, Playwright checks once in each frame, and the tests' pages draw only five frames a second. */
+const often = { polling: 25 };
+
 /** Waits until every figure has been loaded, and returns them. */
 export async function loadedFigures(page: Page): Promise<Locator[]> {
-    await page.getByRole('navigation', { name: 'Contents' }).waitFor();
-    await page.waitForFunction(() => !document.querySelector('figure[aria-busy=true]'));
+    await page.locator('nav[aria-label=Contents]').waitFor();
+    await page.waitForFunction(() => !document.querySelector('figure[aria-busy=true]'), undefined, often);
     return page.locator('figure[data-figure]').all();
+}
+
+export async function expectEveryFigureDrawn(page: Page, guide: string): Promise<void> {
+    const unfinished = [
+        'figure[aria-busy=true]',
+        '.figure-canvas:not(:has(.picture, [role=alert]))',
+        'figure[data-kind=editable]:not(:has(.run-diagram))',
+    ];
+    const drawn = `.essay[data-guide="${guide}"]`;
+    await page.waitForFunction(
+        ([drawn, unfinished]) => document.querySelector(drawn) && !document.querySelector(unfinished),
+        [drawn, unfinished.join()] as const,
+        often,
+    );
+    deepStrictEqual(await page.locator('figure [role=alert]').allInnerTexts(), [], `${guide} has a broken figure`);
 }
 
 export const captionOf = (figure: Locator): Promise<string> =>

@@ -1,10 +1,10 @@
 // A real observer for browser tests: started with a line of words, ended with SIGTERM.
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterAll } from 'vitest';
+import { afterAll, beforeEach } from 'vitest';
 
 export const bin = process.env.ORRERY_BIN ?? '';
 if (bin === '') throw new Error('Set ORRERY_BIN to the folder that contains the orrery program.');
@@ -61,9 +61,17 @@ export async function startObserver(words: string[], folder = mkdtempSync(join(t
     };
 }
 
-/** An observer for the tests of one file. Files run at the same time, and each sees only its own runs. */
-export async function ownObserver(): Promise<Observer> {
-    const observer = await startObserver([]);
+/* A run that nobody watches goes on for another minute, which would slow down the next tests. */
+function endRuns({ folder, orrery }: Observer): void {
+    const sockets = join(folder, 'orrery');
+    if (!existsSync(sockets) || !readdirSync(sockets).some(file => file.endsWith('.sock'))) return;
+    for (const [, name = ''] of orrery('runs', '--json').matchAll(/"run":"(.*?)"/g)) orrery('end', '--run', name);
+}
+
+/** An observer for the tests of one file. Files run at the same time, and each test sees only its own runs. */
+export async function ownObserver(words: string[] = []): Promise<Observer> {
+    const observer = await startObserver(words);
+    beforeEach(() => endRuns(observer));
     afterAll(observer.end);
     return observer;
 }

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import { reportTrafficOnDemand, stopReportingTraffic } from './traffic-reports';
 import { stopReaderClock } from './reader';
 
 export const policy =
@@ -108,6 +109,7 @@ async function newTab(browser: Browser, viewport: Size, hasTouch: boolean): Prom
     await context.addInitScript(limitFrameRate);
     const tab: Tab = { page: await context.newPage(), hasTouch, complaints: [] };
     await stopReaderClock(tab.page);
+    reportTrafficOnDemand(tab.page);
     tab.page.on('console', m => {
         if (m.type() === 'error' || m.type() === 'warning') tab.complaints.push(m.text());
     });
@@ -159,7 +161,7 @@ export async function open(browser: Browser, size: Size, theme: Theme, motion: M
     idleTabs.set(browser, idle);
     const at = idle.findIndex(tab => tab.hasTouch === hasTouch);
     const tab = at < 0 ? await newTab(browser, size, hasTouch) : idle.splice(at, 1)[0]!;
-    await tab.page.setViewportSize(size);
+    await Promise.all([tab.page.setViewportSize(size), stopReportingTraffic(tab.page)]);
     return lend(tab, theme, motion, async () => {
         await clear(tab.page);
         idle.push(tab);

@@ -84,6 +84,7 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
     const scenes: Scene[] = [];
     let [seen, seenLast] = [new Set<string>(), new Set<string>()];
     let hasPressedShowMe = false;
+    let awaited = '';
     for (;;) {
         const { scene: key = '', phase = '' } = find('.say')?.dataset ?? {};
         if (Date.now() > deadline) throw new Error(`The walkthrough is stuck in scene "${key}", phase "${phase}".`);
@@ -94,7 +95,9 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
         }
         const isPlaying = phase === 'again' || (phase === 'held' && scenes.at(-1)?.key !== key);
         if (!isPlaying) {
-            await advance(phase === 'live' ? 3000 : 0, nextFrame); // The run or a recording has yet to deliver.
+            // One frame usually ends the phase. If it did not, the run or a recording has yet to deliver.
+            await advance(phase === 'live' ? 3000 : 0, awaited === key + phase ? nextFrame : undefined);
+            awaited = key + phase;
             continue;
         }
         const busy = find('.drawn[aria-busy="true"]');

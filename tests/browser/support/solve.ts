@@ -12,6 +12,7 @@ import {
 } from '../../src/wire/gen/edit_pb';
 import { AskSchema, TellSchema, type Ask } from '../../src/wire/gen/session_pb';
 import { centerDiagram, planOf, pointIn, type Point } from './editable';
+import { arrow, choose, type Hand } from './gestures';
 
 export interface Overheard {
     figure: Figure;
@@ -99,12 +100,14 @@ export class Solver {
 
     /* --- the edits --- */
 
-    /** The list of a select is a window of its own, which the page's mouse cannot enter. */
     private async choose(rule: number, index: number): Promise<void> {
-        const select = this.view.locator('.blank select').nth(rule);
-        expect(await select.isVisible(), `rule ${rule} is offered`).toBe(true);
-        await select.click({ trial: true });
-        await select.selectOption({ index });
+        const { say, choices } = this.figure.rules[rule]!;
+        const mouse: Hand = {
+            reveal: (element) => element.click({ trial: true }),
+            drag: (point) => this.click(point),
+        };
+        expect(await this.view.getByRole('combobox', { name: say }).isVisible(), `rule ${rule} is offered`).toBe(true);
+        await choose(say, choices[index]!.say)(this.view, mouse);
     }
 
     private async turnDial(value: number): Promise<void> {
@@ -192,15 +195,8 @@ export class Solver {
         const flight = this.view.locator(`[data-message="${message}"]`);
         if (await flight.locator('.knob').isVisible()) return pointIn(flight.locator('.knob'));
         expect(await flight.locator('.line').count(), `${message} is drawn`).toBe(1);
-        const points = await flight.locator('.line').evaluate((line: SVGPathElement) =>
-            [0.5, 0.7, 0.3, 0.9, 0.1].map((share): Point => {
-                const { x, y } = line
-                    .getPointAtLength(share * line.getTotalLength())
-                    .matrixTransform(line.getScreenCTM()!);
-                return [Math.round(x), Math.round(y)];
-            }),
-        );
-        for (const point of points) {
+        for (const share of [0.5, 0.7, 0.3, 0.9, 0.1]) {
+            const point = (await arrow(message, share)(this.view)).map(Math.round) as Point;
             await this.page.mouse.move(...point);
             if (await flight.evaluate((it) => it.classList.contains('hot'))) return point;
         }

@@ -4,6 +4,7 @@
     import LivePicture from '../live/actions/LivePicture.svelte';
     import { instant } from '../model/format';
     import type { Session } from '../model/session.svelte';
+    import { animate } from '../shell/frames.svelte';
     import { Paper } from '../timeline/paper';
     import Timeline from '../timeline/Timeline.svelte';
     import type { Looking } from '../timeline/view.svelte';
@@ -27,12 +28,8 @@
         void staged.begin(stage).then(from => {
             if (!session.recorded) staged.follow(from);
         });
-        let going = requestAnimationFrame(function once(ms: number) {
-            staged.tick(ms);
-            going = requestAnimationFrame(once);
-        });
-        return () => cancelAnimationFrame(going);
     });
+    animate({ tick: ms => staged.tick(ms), isMoving: () => staged.isBehind });
 </script>
 
 <section class="stage panel other" aria-label={`Stage of the original run, ${session.run?.name ?? ''}`}>

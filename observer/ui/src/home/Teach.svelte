@@ -8,7 +8,7 @@
     import { courseHref } from '../path/following';
     import { guideNames } from '../path/items';
     import { inTab } from '../platform/here';
-    import { planHref, problemSetOf, weeks } from '../semester/weeks';
+    import { planHref, problemSetHref, weeks } from '../semester/weeks';
     import CourseCards from './CourseCards.svelte';
 
     let { session }: { session: Session } = $props();
@@ -43,9 +43,7 @@
             <li>
                 <b>{week.title}</b>
                 <a class="lnk" href={planHref(i + 1)}>Plan and answers</a>
-                <a class="lnk" href={routeText({ page: 'tasks', problemSet: problemSetOf(session, week) })}
-                    >Problem set</a
-                >
+                <a class="lnk" href={problemSetHref(session, week)}>Problem set</a>
             </li>
         {/each}
     </ol>

@@ -5,8 +5,13 @@ import type { Raft } from '../stages/raft/model';
 import { lineBetweenDiscs, pointBetween, type Point } from '../stages/shared/geometry';
 import { homeRun, latencyNs } from './run';
 
+export const viewBox = { x: -330, y: -332, width: 660, height: 636 };
+// A frame's cost grows with the canvas's area, so it leaves out the sides and the bottom, where nothing moves.
+export const canvasBox = { x: -286, y: viewBox.y, width: 572, height: 585 };
 export const orbit = 236;
 export const rim = 58; // The radius of the election timer around a server.
+export const ground = rim + 7; // Messages disappear beneath a disc of this radius.
+export const voteRadius = 13;
 export const nodes = Array.from({ length: homeRun.nodes }, (_, i) => i + 1);
 
 export function placeOf(node: number): Point {
@@ -23,23 +28,36 @@ export interface Comet {
     flight: Flight;
     head: Point;
     radius: number;
-    trail: string; // An SVG path that tapers toward the sender.
+    trail: Point[]; // A triangle that tapers toward the sender.
     opacity: number;
 }
 
+export interface Traffic {
+    flights: Flight[];
+    dead: number[];
+}
+
+const arrivalNs = (flight: Flight): number => (!flight.lost && flight.arrived) || flight.sent + latencyNs;
+
+/** The messages that can be seen from this instant on, and the servers that cannot receive them. */
+export const trafficOf = (s: Raft, ns: number): Traffic => ({
+    flights: s.flights.filter((flight) => ns <= arrivalNs(flight)),
+    dead: nodes.filter((node) => isDead(s.nodes[node]?.life)),
+});
+
 /** The messages that are in flight at this instant. A message to a dead server fades on its way. */
-export function cometsAt(s: Raft, ns: number): Comet[] {
-    return s.flights.flatMap((flight) => {
-        const arrived = (!flight.lost && flight.arrived) || flight.sent + latencyNs;
+export function cometsAt({ flights, dead }: Traffic, ns: number): Comet[] {
+    return flights.flatMap((flight) => {
+        const arrived = arrivalNs(flight);
         if (ns < flight.sent || ns > arrived) return [];
         const { from, to } = lineBetween(flight.from, flight.to);
         const share = progress({ ...flight, arrived }, ns, latencyNs);
         const head = pointBetween(from, to, share);
         const tail = pointBetween(from, to, Math.max(0, share - (flight.reply ? 0.14 : 0.26)));
-        const radius = flight.kind === 'vote' ? 13 : flight.reply ? 4 : 8;
+        const radius = flight.kind === 'vote' ? voteRadius : flight.reply ? 4 : 8;
         const scale = (0.8 * radius) / Math.hypot(to.x - from.x, to.y - from.y);
         const [dx, dy] = [(to.y - from.y) * scale, (from.x - to.x) * scale];
-        const trail = `M${tail.x} ${tail.y}L${head.x + dx} ${head.y + dy}L${head.x - dx} ${head.y - dy}z`;
-        return [{ flight, head, radius, trail, opacity: isDead(s.nodes[flight.to]?.life) ? 1 - share : 1 }];
+        const trail = [tail, { x: head.x + dx, y: head.y + dy }, { x: head.x - dx, y: head.y - dy }];
+        return [{ flight, head, radius, trail, opacity: dead.includes(flight.to) ? 1 - share : 1 }];
     });
 }

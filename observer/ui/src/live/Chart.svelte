@@ -1,11 +1,13 @@
 <!-- The lower half of the live view. It shows either the timeline or the sequence diagram of the selected incident. -->
 <script lang="ts">
-    import { onMount } from 'svelte';
+    import { untrack } from 'svelte';
     import { download } from '../model/copy';
     import { duration, many } from '../model/format';
     import { roleLabel } from '../model/choices';
     import { labelOf } from '../model/roles';
     import type { Session } from '../model/session.svelte';
+    import { animate } from '../shell/frames.svelte';
+    import { stagedOf } from '../stages/staged.svelte';
     import { isIsolated, processLabel, travelTime, type ClusterState } from '../stages/shared/cluster';
     import { clientsLane } from '../timeline/clients';
     import { holesIn, spansIn, type Paper, type Piece } from '../timeline/paper';
@@ -297,9 +299,10 @@
         return window ? [{ tile: tileOf(window, session.lanes), from: -Infinity, to: Infinity }] : [];
     }
 
+    const revision = $derived(stagedOf.get(session)?.revision);
     function fetchTiles(ms: number): void {
         const view = { from: fromNs, to: toNs };
-        paper.want(view, true, frame.length, ms, looking.now);
+        paper.want(view, true, frame.length, ms, looking.now, revision);
         const found = paper.pieces(view, true);
         if (
             found.length !== recent.length ||
@@ -316,15 +319,13 @@
         else viewer.open(opened);
     }
 
-    onMount(() => {
-        let before = performance.now();
-        let request = requestAnimationFrame(function tick(ms: number) {
-            request = requestAnimationFrame(tick);
+    untrack(() => paper).onturn = animate({
+        tick(ms, elapsedMs) {
             if (!opened) fetchTiles(ms);
-            else if (viewer.replaying) advanceReplay(ms - before);
-            before = ms;
-        });
-        return () => cancelAnimationFrame(request);
+            else if (viewer.replaying) advanceReplay(elapsedMs);
+        },
+        isMoving: () => (opened ? viewer.replaying : revision === undefined),
+        inputs: () => (opened ? [] : [fromNs, toNs, looking.now, revision]),
     });
 
     function onLabelClick(label: Label): void {

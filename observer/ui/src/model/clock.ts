@@ -4,6 +4,12 @@
 const jumpNs = 400e6; // A clock that is further ahead than this is set back. Otherwise, it drifts back.
 const drift = 0.08;
 
+/** Whether time passes in a session's run. */
+export function isRunning(session: { recorded: boolean; ended: string; status?: { still: boolean; pace: number } | undefined }): boolean {
+    const { recorded, ended, status } = session;
+    return !recorded && !ended && status !== undefined && !status.still && status.pace > 0;
+}
+
 export class Clock {
     private ns = 0;
     private ms = 0;

@@ -1,4 +1,4 @@
-// Repeats a question to the observer. In a hidden page that has nothing to ask, not even its timer runs.
+// Repeats a question to the observer. While there is nothing to ask, not even its timer runs.
 const intervalMs = 500;
 
 export class Poller {
@@ -12,22 +12,20 @@ export class Poller {
 
     start(): void {
         this.isStarted = true;
-        globalThis.document?.addEventListener('visibilitychange', this.wake);
         this.wake();
     }
 
     /** Call this when there may be something to ask again. */
-    readonly wake = (): void => {
+    wake(): void {
         if (!this.isStarted) return;
         this.timer ??= setInterval(() => {
             this.poll();
-            if (globalThis.document?.hidden && !this.isNeeded()) this.rest();
+            if (!this.isNeeded()) this.rest();
         }, intervalMs);
-    };
+    }
 
     stop(): void {
         this.isStarted = false;
-        globalThis.document?.removeEventListener('visibilitychange', this.wake);
         this.rest();
     }
 

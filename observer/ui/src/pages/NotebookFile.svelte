@@ -2,12 +2,15 @@
 <script lang="ts">
     import { many } from '../model/format';
     import type { Session } from '../model/session.svelte';
+    import { isSameStudent } from '../model/student-name';
     import Icon from '../shell/Icon.svelte';
     import { browserDrafts } from '../progress/drafts';
+    import { saveStudentName } from '../progress/student';
     import { downloadBackup, importWork } from '../progress/work-file';
 
     let { session }: { session: Session } = $props();
     const maxFileBytes = 32 << 20; // This is far larger than any real notebook.
+    let imported = $state(''); // The student of the latest imported file.
 
     async function importNotebook(chooser: HTMLInputElement): Promise<void> {
         const chosen = chooser.files?.[0];
@@ -21,12 +24,18 @@
             );
         await Promise.all([session.loadNotebook(), session.loadLabs()]);
         const { added, offered, damaged } = merged;
+        imported = merged.student;
         const warning = damaged > 0 ? ' Part of the file is damaged, so some work may be missing.' : '';
         const kept = merged.keptDraft
             ? ' An editor already had newer or different code, so the imported program is under Earlier versions.'
             : '';
         const summary = `Added ${added} of ${many(offered, 'entry', 'entries')} to your notebook.`;
         session.say(summary + kept + warning, damaged > 0);
+    }
+
+    async function continueAsImported(): Promise<void> {
+        await saveStudentName(session, imported, false);
+        await Promise.all([session.loadNotebook(), session.loadLabs()]);
     }
 </script>
 
@@ -52,6 +61,18 @@
             /></label
         >{/if}
 </p>
+{#if imported}
+    <p class="say" role="status">
+        {#if isSameStudent(imported, session.student)}
+            You are working as {session.student}.
+        {:else}
+            That file has the work of {imported}, but you are still working as {session.student}.
+            <button class="b adder" type="button" onclick={() => void continueAsImported()}
+                >Continue as {imported}</button
+            >
+        {/if}
+    </p>
+{/if}
 
 <style>
     .files {

@@ -1,6 +1,7 @@
 // Tracks what the inspector shows, and steps through a run's events.
-import { onMount, untrack } from 'svelte';
+import { untrack } from 'svelte';
 import type { Session } from '../model/session.svelte';
+import { animate } from '../shell/frames.svelte';
 import { Paper } from '../timeline/paper';
 import { neighbour, sceneOf, type Scene } from '../timeline/scene';
 import type { Looking } from '../timeline/view.svelte';
@@ -13,7 +14,7 @@ export class Inspection {
         (wish) => this.session.look(wish),
         () => this.session.lanes,
     );
-    private pendingStep: { forward: boolean; times: number; turn: number } | undefined;
+    private pendingStep = $state.raw<{ forward: boolean; times: number; turn: number }>();
 
     /** Call this while a component is being initialized, because it creates effects. */
     constructor(
@@ -26,14 +27,12 @@ export class Inspection {
             untrack(() => this.paper.forget(session.recorded));
             this.tab = 'event';
         });
-        onMount(() => {
-            const retryStep = (): void => {
+        animate({
+            tick: () => {
                 const pending = this.pendingStep;
                 if (pending && this.paper.turn !== pending.turn) this.step(pending.forward, pending.times);
-                frame = requestAnimationFrame(retryStep);
-            };
-            let frame = requestAnimationFrame(retryStep);
-            return () => cancelAnimationFrame(frame);
+            },
+            isMoving: () => this.pendingStep !== undefined,
         });
     }
 

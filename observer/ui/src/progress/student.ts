@@ -60,8 +60,6 @@ function formerNames(): string[] {
     return keys.map((key) => browserRecord.get(key)).filter((name) => typeof name === 'string');
 }
 
-export const isFormerName = (name: string): boolean => formerNames().some((former) => isSameStudent(former, name));
-
 /** Gives the current student the work of a name that they say was their own. */
 export async function saveFormerName(session: Session, formerly: string): Promise<void> {
     try {

@@ -86,7 +86,7 @@ export async function importWork(
     drafts: Drafts,
     text: string,
 ): Promise<(MergedNotebook & { keptDraft: boolean }) | undefined> {
-    drafts.claim(session.assignments, session.student); // The file may replace the name.
+    drafts.claim(session.assignments, session.student); // The file may bring unnamed work of another student.
     browserRecord.claim(session.student);
     const merged = await session.notebookFile?.(text);
     const attempts = await readAttempts(session);

@@ -1,9 +1,10 @@
 <!-- A puzzle and the account of each click on the left, and the lab's board beside them. -->
 <script lang="ts">
-    import { onMount, untrack, type Component, type Snippet } from 'svelte';
+    import { untrack, type Component, type Snippet } from 'svelte';
     import { prefersReducedMotion } from 'svelte/motion';
     import Chart from '../live/Chart.svelte';
     import { Viewer } from '../live/viewer.svelte';
+    import { animate } from '../shell/frames.svelte';
     import { parentLabName } from '../model/chapters';
     import type { Deed } from '../model/keys';
     import type { Session } from '../model/session.svelte';
@@ -103,13 +104,12 @@
         ];
         return () => (session.menuItems = []);
     });
-    onMount(() => {
-        let request = requestAnimationFrame(function tick() {
-            request = requestAnimationFrame(tick);
-            // An incident's diagram would hide what running timers do next.
-            if (showsTimeline) viewer.tick({ opensDiagram: !play.hand.timersRun?.(s) });
-        });
-        return () => cancelAnimationFrame(request);
+    const opensDiagram = $derived(!play.hand.timersRun?.(s)); // A diagram would hide what running timers do next.
+    animate({
+        tick() {
+            if (showsTimeline) viewer.tick({ opensDiagram });
+        },
+        inputs: () => (showsTimeline ? [opensDiagram, ...viewer.inputs] : []),
     });
 
     function undo(): void {

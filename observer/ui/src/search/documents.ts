@@ -8,8 +8,9 @@ import { routeText } from '../model/route';
 import type { Session } from '../model/session.svelte';
 import { hasOnlyGuide, labsInOrder, numberOf } from '../path/contents';
 import { courses, semester } from '../path/courses';
+import { courseHref } from '../path/following';
 import { guideHref, overviewHref, whatIfHref } from '../path/items';
-import { planHref, problemSetOf, weeks } from '../semester/weeks';
+import { planHref, problemSetHref, weeks } from '../semester/weeks';
 import type { Guide } from '../wire/gen/guide_pb';
 import type { Protocol } from '../wire/gen/session_pb';
 import type { Searchable } from './matcher';
@@ -158,7 +159,7 @@ function coursesAndWeeks(session: Session): Document[] {
         }),
         ...weeks.flatMap((week, i) => {
             const shared = { ...common, passages: [week.question, week.reading], where: semester.title };
-            const href = routeText({ page: 'tasks', problemSet: problemSetOf(session, week) });
+            const href = problemSetHref(session, week) ?? courseHref(semester.id);
             return [
                 { ...shared, title: week.title, context: 'semester problem set', href },
                 {

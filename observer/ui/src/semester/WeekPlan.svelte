@@ -7,7 +7,7 @@
     import { routeText, toRun } from '../model/route';
     import type { Session } from '../model/session.svelte';
     import plans from '../path/gen/plans';
-    import { problemSetOf, weeks } from './weeks';
+    import { problemSetHref, weeks } from './weeks';
 
     let { session, number }: { session: Session; number: number } = $props();
     const week = $derived(weeks[number - 1]);
@@ -23,8 +23,7 @@
 
     /** A plan links to its problem set and to sections of guides, by their paths in the source tree. */
     function hrefOf(link: string): string | undefined {
-        if (week && link.endsWith('.yaml'))
-            return routeText({ page: 'tasks', problemSet: problemSetOf(session, week) });
+        if (week && link.endsWith('.yaml')) return problemSetHref(session, week);
         return linkHref(link.replace('../labs/', ''), '');
     }
 </script>

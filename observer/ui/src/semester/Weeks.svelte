@@ -19,7 +19,6 @@
 <ol aria-label="Weeks">
     {#each weeks as week (week.title)}
         {@const problemSet = problemSetOf(session, week)}
-        {@const items = itemsIn(problemSet)}
         <li>
             <div>
                 <h3>{week.title}</h3>
@@ -27,8 +26,11 @@
                 <Reading text={week.reading} />
             </div>
             <div class="actions">
-                <Meter {items} text="{countDone(items)} of {items.length} items done" />
-                <a class="b" href={routeText({ page: 'tasks', problemSet })}>Open the problem set</a>
+                {#if problemSet}
+                    {@const items = itemsIn(problemSet)}
+                    <Meter {items} text="{countDone(items)} of {items.length} items done" />
+                    <a class="b" href={routeText({ page: 'tasks', problemSet })}>Open the problem set</a>
+                {/if}
             </div>
             <details>
                 <summary>Written problems</summary>

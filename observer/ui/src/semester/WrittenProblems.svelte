@@ -3,12 +3,12 @@
     import Markdown from '../markdown/Markdown.svelte';
     import { routeText, type ProblemSet } from '../model/route';
     import type { Session } from '../model/session.svelte';
-    import { problemSetOf, weeks } from './weeks';
+    import { problemSetHref, weeks } from './weeks';
 
     let { session, problemSet }: { session: Session; problemSet: ProblemSet | undefined } = $props();
 
-    const linkTo = (set: ProblemSet | undefined): string => routeText({ page: 'tasks', problemSet: set });
-    const week = $derived(weeks.find((one) => linkTo(problemSetOf(session, one)) === linkTo(problemSet)));
+    const href = $derived(routeText({ page: 'tasks', problemSet }));
+    const week = $derived(weeks.find((one) => problemSetHref(session, one) === href));
 </script>
 
 {#if week}

@@ -49,8 +49,13 @@ function milestonesOf(session: Session, { name, points, milestones }: WeekItem):
         .map((scenario) => ({ name: `${name}/${scenario.name}`, points: (points * scenario.milestonePercent) / 100 }));
 }
 
-/** Returns the problem set that `orrery tasks --problem-set` puts in its link for this week. */
-export function problemSetOf(session: Session, { title, question, time, reading, items }: Week): ProblemSet {
+/** Returns the problem set that `orrery tasks --problem-set` puts in its link for this week. Some of its items and
+ * milestones come from the labs, so it does not exist until they have loaded. */
+export function problemSetOf(
+    session: Session,
+    { title, question, time, reading, items }: Week,
+): ProblemSet | undefined {
+    if (!session.labsKnown) return undefined;
     const programs = items.filter(({ kind }) => kind === 'programming');
     return {
         title,
@@ -63,4 +68,9 @@ export function problemSetOf(session: Session, { title, question, time, reading,
         programming: programs.map(({ name, points }) => ({ name, points })),
         milestones: programs.flatMap((item) => milestonesOf(session, item)),
     };
+}
+
+export function problemSetHref(session: Session, week: Week): string | undefined {
+    const problemSet = problemSetOf(session, week);
+    return problemSet && routeText({ page: 'tasks', problemSet });
 }

@@ -1,4 +1,5 @@
 // Loads the observer's WebAssembly module, and wraps its imports and exports.
+import type { MergedNotebook } from '../model/merged-notebook';
 import { foldName } from '../model/student-name';
 import { buildImports, createWasi, type WasiHost } from './wasi';
 
@@ -45,7 +46,7 @@ export interface Observer {
     taken: (page: number, n: number) => void;
     turn: () => number;
     // Imports the entries of the notebook file at this path. A notebook stores a student's answers and progress.
-    join: (notebook: string) => { offered: number; added: number; damaged: number };
+    join: (notebook: string) => MergedNotebook;
     done: (job: number, bytes: Uint8Array, jobStatus: number) => void;
     work: (words: Uint8Array) => number;
     search: (ask: Uint8Array) => void; // Answers a packed edit.Ask through `onMessage`, and needs no boot().
@@ -127,10 +128,11 @@ export async function instantiateObserver(
         turn: wasm.turn,
         ask: (page, bytes) => wasm.ask(page, copyToModule(bytes), bytes.length),
         join(path) {
-            const [offered = 0, added = 0, damaged = 0] = new Uint32Array(
-                copyFromModule(wasm.join(copyString(path)), 12).buffer,
+            const merged = wasm.join(copyString(path)); // It is a struct merged_notebook.
+            const [offered = 0, added = 0, damaged = 0, length = 0] = new Uint32Array(
+                copyFromModule(merged, 16).buffer,
             );
-            return { offered, added, damaged };
+            return { offered, added, damaged, student: new TextDecoder().decode(copyFromModule(merged + 16, length)) };
         },
         done: (job, bytes, status) => wasm.done(job, copyToModule(bytes), bytes.length, status),
         work: (words) => wasm.work(copyToModule(words), words.length),

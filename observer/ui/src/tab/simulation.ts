@@ -15,6 +15,11 @@ const saveIntervalMs = 250; // Save often, because the tab can be closed at any 
  * page would wait behind an ever longer queue of events. */
 const maxLagMs = 250;
 const lingerMs = 200; // A hidden tab keeps running this long, so that the last action reaches the recording.
+/* A page asks for the status of a moving run twice a second. After a longer silence, nobody is watching anything move,
+ * so the observer's periodic timers may fire less often. */
+const quietAfterMs = 1500;
+const quietSleepMs = 200; // This is the most that a simulation catches up in one turn.
+const restAfterMs = 1500; // A replay ends a little after its last event, so a run continues this long before it rests.
 // A crash above this memory size is reported as out of memory. observer/tab/CMakeLists.txt sets the 512 MiB limit.
 const nearlyFull = 384 << 20;
 const outOfMemory =
@@ -28,6 +33,7 @@ export interface Simulation {
     addData: (files: Record<string, Blob>) => void;
     hidden: () => void; // Saves immediately, because a hidden tab may be closed without further notice.
     seen: () => void;
+    rest: (mayRest: boolean) => void; // While it may rest, time stops shortly after each request.
     notebook: (joining: string) => Promise<MergedNotebook>;
     call: (action: (observer: Observer) => void) => void;
 }
@@ -59,7 +65,8 @@ export async function startSimulation(
     const opening = bench ? undefined : storage.open(openStore);
     const ports: (MessagePort | undefined)[] = [];
     const unacked = new Map<number, number[]>(); // The send times of each connection's unacknowledged messages.
-    const jobs = new JobQueue(assets, createWorker, (id, bytes, status) => runTurn((it) => it.done(id, bytes, status)));
+    let activeAt = performance.now(); // The time of the last message in either direction.
+    const jobs = new JobQueue(assets, createWorker, (id, bytes, status) => serve((it) => it.done(id, bytes, status)));
     const observer = await instantiateObserver(
         assets.module,
         {
@@ -71,7 +78,8 @@ export async function startSimulation(
         {
             step: bench?.step,
             onMessage(page, bytes) {
-                unacked.get(page)?.push(performance.now());
+                activeAt = performance.now();
+                unacked.get(page)?.push(activeAt);
                 ports[page]?.postMessage(bytes, [bytes.buffer]);
             },
             startJob(id, words) {
@@ -89,6 +97,8 @@ export async function startSimulation(
     // When the tab was hidden, or Infinity while it is visible. The run pauses in a hidden tab, because its recording
     // would otherwise fill the browser's storage.
     let hiddenAt = Infinity;
+    let mayRest = false;
+    let askedAt = 0;
     const immediate = new MessageChannel(); // Unlike setTimeout(), a message has no 4 ms minimum delay.
     immediate.port1.onmessage = () => runTurn();
     let isSaveDue = false;
@@ -109,14 +119,19 @@ export async function startSimulation(
         saveSoon();
         try {
             const began = performance.now();
+            if (action) activeAt = began;
             action?.(observer);
-            const wait = observer.turn();
+            const dueInMs = observer.turn();
             stats.add(performance.now() - began);
+            const isComputing = dueInMs <= 1; // A long computation continues from a timer of one millisecond.
             if (
                 began - hiddenAt > lingerMs ||
+                (mayRest && began - askedAt > restAfterMs && !isComputing) ||
                 [...unacked.values()].some(([oldest = began]) => began - oldest > maxLagMs)
             )
                 return clock.pause();
+            const isQuiet = began - activeAt > quietAfterMs && !isComputing;
+            const wait = isQuiet ? Math.max(dueInMs, quietSleepMs) : dueInMs;
             clock.sleepFor(wait);
             if (wait > 0) timer = setTimeout(runTurn, wait);
             else immediate.port2.postMessage(0);
@@ -125,6 +140,11 @@ export async function startSimulation(
             if (observer.size() > nearlyFull) listener.onError(outOfMemory);
             void storage.save().then(() => listener.onCrash(error)); // Save the recording before reporting the crash.
         }
+    }
+    /** Runs a turn for a request, which may need further turns even if the run was resting. */
+    function serve(action?: (it: Observer) => void): void {
+        askedAt = performance.now();
+        runTurn(action);
     }
     Object.assign(stats, { memory: () => observer.size() + files.memoryBytes });
     runTurn();
@@ -141,7 +161,7 @@ export async function startSimulation(
                 if (typeof data === 'number') {
                     unacked.get(page)?.shift();
                     runTurn((it) => it.taken(page, data));
-                } else if (data) runTurn((it) => it.ask(page, data));
+                } else if (data) serve((it) => it.ask(page, data));
                 else {
                     ports[page] = undefined;
                     unacked.delete(page);
@@ -162,6 +182,10 @@ export async function startSimulation(
             hiddenAt = Infinity;
             runTurn();
             void storage.refresh();
+        },
+        rest(isAllowed) {
+            mayRest = isAllowed;
+            serve();
         },
         async notebook(joining) {
             await storage.refresh();

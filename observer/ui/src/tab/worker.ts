@@ -13,6 +13,7 @@ export type ToWorker =
     | { kind: 'data'; files: Record<string, Blob> }
     | { kind: 'hidden' }
     | { kind: 'seen' }
+    | { kind: 'rest'; mayRest: boolean }
     | { kind: 'notebook'; joining: string; port: MessagePort };
 export type FromWorker =
     | JobReply
@@ -56,6 +57,7 @@ scope.onmessage = ({ data }) => {
         simulation.catch(listener.onCrash);
     } else if (data.kind === 'join') void simulation?.then((it) => it.connect(data.port));
     else if (data.kind === 'data') void simulation?.then((it) => it.addData(data.files));
+    else if (data.kind === 'rest') void simulation?.then((it) => it.rest(data.mayRest));
     else if (data.kind === 'notebook')
         void simulation?.then((it) => it.notebook(data.joining)).then((joined) => data.port.postMessage(joined));
     else void simulation?.then((it) => it[data.kind]());

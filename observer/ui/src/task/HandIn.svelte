@@ -5,10 +5,9 @@
     import BackupOffer from '../progress/BackupOffer.svelte';
     import { browserRecord } from '../progress/record';
     import { downloadWork } from '../progress/work-file';
-    import { isFormerName, otherNames, saveFormerName, saveStudentName } from '../progress/student';
-    import type { TaskSummary } from '../wire/gen/lab_pb';
+    import { otherNames, saveFormerName, saveStudentName } from '../progress/student';
 
-    let { session, tasks }: { session: Session; tasks: TaskSummary[] } = $props();
+    let { session }: { session: Session } = $props();
 
     const refreshMs = 300;
     let refresh: ReturnType<typeof setTimeout> | undefined;
@@ -19,7 +18,6 @@
     let stillTyping = false; // The name has changed since the field got the focus.
     const unanswered = $derived(otherNames(session, browserRecord.owners()));
     const omitted = $derived(otherNames(session, [])); // Their work would have earned points.
-    const uncounted = $derived(tasks.filter((task) => !task.solved && task.solvedBy.some(isFormerName)));
     const listOfNames = new Intl.ListFormat('en');
 
     $effect(() => {
@@ -35,7 +33,8 @@
         refresh = setTimeout(() => void session.loadLabs(), refreshMs);
     }
 
-    async function downloadSubmission(): Promise<void> {
+    async function downloadSubmission(click: MouseEvent): Promise<void> {
+        if (click.detail > 1) return; // A double click would dismiss the warning before the student has seen it.
         const student = field.value.trim();
         await session.notebookFile?.(''); // Another tab may have changed the name.
         await saveStudentName(session, student, false);
@@ -68,7 +67,7 @@
         class="b"
         type="button"
         disabled={session.looksOnly || !session.labsKnown}
-        onclick={() => void downloadSubmission()}
+        onclick={(click) => void downloadSubmission(click)}
     >
         <Icon name="book" />
         {#if warned && !session.student}Save without a name
@@ -85,15 +84,8 @@
             below before you save.
         </p>
     {/if}
-    {#if uncounted.length > 0}
-        <p class="badtext" role="alert">
-            You solved {listOfNames.format(uncounted.map(({ title }) => `“${title}”`))} under your former name. That work
-            is in the file, but your teacher may have to accept it. To be sure of the points, repeat it under this name.
-        </p>
-    {/if}
     <p class="qq">
-        If your work will be graded, enter your name before you start. Your name selects your version of some exercises,
-        so work done under a different name may not count.
+        If your work will be graded, enter your name before you start. Your name selects your version of some exercises.
     </p>
     {#if session.student && unanswered.length > 0 && !session.looksOnly}
         <p>

@@ -3,6 +3,7 @@
 <script lang="ts">
     import { onMount } from 'svelte';
     import type { Session } from '../model/session.svelte';
+    import { animate } from '../shell/frames.svelte';
     import { themes } from '../shell/theme.svelte';
     import { coloursOf, type Colours } from './draw/brush';
     import { kinds, shapeOf } from './kinds';
@@ -111,6 +112,7 @@
         ctx.fillRect(at - 0.5, 0, 1, height);
     }
 
+    animate({ tick: paint, isMoving: () => true });
     onMount(() => {
         const watcher = new ResizeObserver(() => (width = canvas.parentElement?.clientWidth ?? 800));
         if (canvas.parentElement) watcher.observe(canvas.parentElement);
@@ -120,14 +122,9 @@
         const asking = setInterval(() => {
             if (!looking.recorded || !session.whole) ask();
         }, 1500);
-        let going = requestAnimationFrame(function once(ms: number) {
-            paint(ms);
-            going = requestAnimationFrame(once);
-        });
         return () => {
             clearTimeout(first);
             clearInterval(asking);
-            cancelAnimationFrame(going);
             watcher.disconnect();
         };
     });

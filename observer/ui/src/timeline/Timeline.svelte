@@ -4,6 +4,7 @@
     import { crossed, pairOf, type Pair } from '../model/cutting';
     import { duration, instant, many } from '../model/format';
     import { usualKeys } from '../model/keys';
+    import { animate } from '../shell/frames.svelte';
     import { themes } from '../shell/theme.svelte';
     import { keys } from '../shell/keys.svelte';
     import Icon from '../shell/Icon.svelte';
@@ -203,11 +204,8 @@
         return [...old, ...fresh.filter(m => m.lane === 0 && !known.has(m.event))];
     }
 
+    animate({ tick: paint, isMoving: () => true });
     onMount(() => {
-        let going = requestAnimationFrame(function once(ms: number) {
-            paint(ms);
-            going = requestAnimationFrame(once);
-        });
         const sized = (): void => {
             width = box.clientWidth;
             tall = window.innerHeight;
@@ -216,10 +214,7 @@
         watcher.observe(box);
         sized();
         canvas.addEventListener('wheel', wheel, { passive: false });
-        return () => {
-            cancelAnimationFrame(going);
-            watcher.disconnect();
-        };
+        return () => watcher.disconnect();
     });
 
     /* --- mouse and fingers --- */

@@ -26,6 +26,7 @@ interface Kept {
     tile: Tile;
     used: number;
     askedAt: number;
+    revision: string | undefined;
 }
 
 const unitNs = 2 ** 18;
@@ -55,6 +56,7 @@ export class Paper {
     private now = 0; // of the page's clock, at the newest frame
     connections = new Connections(); // of clients, that were in view
     over = false; // a recording: no tile changes any more
+    private revision: string | undefined; // The one that the newest frame gave to want().
     private cost = 0; // ms that taking in the newest tile took, smoothed
 
     constructor(private readonly ask: Ask, private readonly lanes: () => readonly number[]) {}
@@ -75,9 +77,11 @@ export class Paper {
         this.onturn();
     }
 
-    /** Asks for what a view lacks; ms is the page's clock. `live`: also for what has changed since. */
-    want(view: View, exact: boolean, columns: number, ms: number, now: number): void {
+    /** Asks for what a view lacks; ms is the page's clock. A run that stands still may give its `revision`.
+     * Each tile is then requested once per revision, instead of again and again. */
+    want(view: View, exact: boolean, columns: number, ms: number, now: number, revision?: string): void {
         this.now = ms;
+        this.revision = revision;
         const power = powerFor(view);
         const span = unitNs * 2 ** power;
         const first = Math.max(0, Math.floor(view.from / span));
@@ -99,7 +103,9 @@ export class Paper {
         const kept = this.kept.get(key);
         // One that only waits for stragglers is looked at again now and then.
         const rest = Math.max(90, this.cost * 10) * (kept && kept.tile.newest > kept.tile.to + settlesNs ? 8 : 1);
-        if (this.under.has(key) || (kept && (this.over || kept.tile.final || ms - kept.askedAt < rest))) return;
+        const { revision } = this;
+        const isCurrent = kept && (revision === undefined ? ms - kept.askedAt < rest : kept.revision === revision);
+        if (this.under.has(key) || isCurrent || (kept && (this.over || kept.tile.final))) return;
         const mine = this.generation;
         this.under.set(key, ms);
         const done = (w: Window | undefined): void => {
@@ -107,16 +113,16 @@ export class Paper {
             this.under.delete(key);
             if (!w) return;
             this.reached = Math.max(this.kept.size > 0 ? this.reached : 0, Math.min(now, (n + 1) * span));
-            this.take(key, w, ms);
+            this.take(key, w, ms, revision);
         };
         this.ask({ from: n * span, to: (n + 1) * span - 1, columns, messages: exact ? messagesMost : 1, counts: !exact }).then(done, () => done(undefined));
     }
 
-    private take(key: string, w: Window, ms: number): void {
+    private take(key: string, w: Window, ms: number, revision: string | undefined): void {
         const began = performance.now();
         const tile = tileOf(w, this.lanes(), this.connections);
         this.bytes += tile.bytes - (this.kept.get(key)?.tile.bytes ?? 0);
-        this.kept.set(key, { tile, used: ++this.uses, askedAt: Math.max(ms, this.now) });
+        this.kept.set(key, { tile, used: ++this.uses, askedAt: Math.max(ms, this.now), revision });
         this.cost += (performance.now() - began - this.cost) * 0.2;
         if (this.bytes > cacheBytes) this.evict();
         this.turned();

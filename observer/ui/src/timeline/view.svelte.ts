@@ -1,4 +1,5 @@
 // Where one looks on the timeline: live, or at an instant of the past. Recording never stops.
+import { isRunning } from '../model/clock';
 import type { Session } from '../model/session.svelte';
 import { liveView, spanLeast, spanMost, zoom, type View } from './geometry';
 
@@ -58,6 +59,16 @@ export class Looking {
 
     private readClock(ms: number): void {
         this.now = this.recorded ? Math.max(this.now, Number(this.session.status?.nowNs ?? this.session.story[0]?.atNs ?? 0)) : this.session.clock.now(ms);
+    }
+
+    get isMoving(): boolean {
+        return this.playing || isRunning(this.session);
+    }
+
+    /** The state that tick() acts on. The session's clock is not reactive, so this lists what sets it. */
+    get inputs(): unknown[] {
+        const { status, labState, incidents, story } = this.session;
+        return [this.live, this.now, this.recorded, status?.nowNs, labState, incidents, story];
     }
 
     /** Once a frame; ms is the page's clock. */

@@ -607,6 +607,7 @@
                     {#await import('../stages/plain/Sequence.svelte') then { default: Sequence }}
                         <Sequence
                             {session}
+                            revision={staged.revision}
                             {span}
                             {at}
                             isReplay={hasReplay}

@@ -64,7 +64,7 @@ export class Walker {
     preview = $state(''); // The slider's value, from when the reader moves it until an attempt is shown.
     private newestKey = ''; // The key of the latest scene that the run has reached.
     private sceneAgeMs = 0; // The time spent on this scene before its replay.
-    private sceneFinished = false; // True once the observer has been told that the reader finished this scene.
+    private sceneFinished = $state(false); // True once the observer has been told that the reader finished this scene.
     private skipsToEnding = false; // True from when the reader skips the last step until the ending appears.
     private slowdown = $state(1); // The factor by which the current caption's time is extended.
     private timedCaption = 0; // The caption that `slowdown` was computed for.
@@ -190,6 +190,28 @@ export class Walker {
         this.recordingAnswers = {};
         this.leads = this.skipsToEnding = false;
         this.phase = 'live';
+    }
+
+    /** True if the passing of time changes anything, so that tick() is needed in every frame. */
+    get isMoving(): boolean {
+        if (this.phase === 'live') return !this.stopped;
+        if (this.phase === 'asking') return this.sceneAgeMs < settledMs;
+        if (this.phase === 'again') return !this.stopped && (this.loading || this.ms < this.stopMs);
+        return this.isCountingDown;
+    }
+
+    /** True if the lab has finished its step, so nothing depends on the run's time until the reader acts. */
+    get awaitsReader(): boolean {
+        const { BEAT_READING, BEAT_ASKING, BEAT_CHOOSING, BEAT_ENDED } = BeatPhase;
+        const isWaiting = [BEAT_READING, BEAT_ASKING, BEAT_CHOOSING, BEAT_ENDED].some(
+            (p) => p === this.labState?.phase,
+        );
+        return isWaiting && this.leads && this.phase !== 'live' && (this.phase === 'end' || !this.sceneFinished);
+    }
+
+    /** The state that tick() reacts to, even while nothing moves. */
+    get inputs(): unknown[] {
+        return [this.labState, this.scenes, this.scene, this.phase, this.ms, this.stopped, this.sceneFinished];
     }
 
     /** Advances by one animation frame. `now` is the cluster time, and `elapsedMs` is the time since the last frame. */
@@ -440,10 +462,13 @@ export class Walker {
         }
     }
 
+    private get stopMs(): number {
+        return this.scene?.handsOn ? Infinity : this.manualStopMs; // An attempt always plays to its outcome.
+    }
+
     private tickReplay(ms: number): void {
-        const stopMs = this.scene?.handsOn ? Infinity : this.manualStopMs; // An attempt always plays to its outcome.
         this.updateSlowdown();
-        this.seekPlayback(Math.min(this.ms + ms / this.slowdown, stopMs));
+        this.seekPlayback(Math.min(this.ms + ms / this.slowdown, this.stopMs));
         if (this.shot && this.ms >= this.shot.lengthMs) this.phase = 'held';
     }
 

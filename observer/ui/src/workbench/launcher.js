@@ -219,7 +219,7 @@
         load(seed, library, program) {
             [b, c] = [seed % 2 ** 32, Math.floor(seed / 2 ** 32)];
             for (let i = 0; i < 16; i++) random32();
-            process.pid = 2 ** 23 + (random32() >>> 9);
+            process.pid = 2 ** 23 + (stepUs === 1 ? 0 : random32() >>> 9); // See isFreshBoot() in world.cjs.
             let loaded;
             function require(name) {
                 if (!/^\.\/orrery(\.js)?$/.test(name)) {

@@ -16,7 +16,7 @@
 
     const reading = useReading();
     const { session, guide, remembers } = reading;
-    const { figure, solved, shown } = editor;
+    const { figure } = editor;
     const ids = figure.challenges.map(({ name }) => `challenge:${guide.name}/${part.name}/${name}`);
 
     $effect.pre(() => void (editor.isNear = props.isNear));
@@ -26,18 +26,10 @@
     }
     $effect(() => {
         const states = remembers ? ids.map((id) => stateOf(session, id)) : [];
-        untrack(() =>
-            states.forEach((state, i) => state !== State.OPEN && (state === State.DONE ? solved : shown).add(i)),
-        );
+        untrack(() => states.forEach((state, i) => state !== State.OPEN && editor.recall(i, state === State.DONE)));
     });
 
-    /** Goes back to the time when only `count` challenges had been shown. */
-    function rewind(count: number): void {
-        for (const done of [solved, shown]) for (const i of done) if (i >= count) done.delete(i);
-        if (count > 0) void editor.showMe(count - 1);
-        else editor.reset();
-    }
-    onDestroy(() => remembers || rewind(0));
+    onDestroy(() => remembers || editor.rewind(0));
 
     offerSteps({
         next() {
@@ -47,7 +39,7 @@
         },
         back() {
             if (editor.stage === 0) return false;
-            rewind(editor.stage - 1);
+            editor.rewind(editor.stage - 1);
             return true;
         },
     });

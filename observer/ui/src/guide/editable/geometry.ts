@@ -11,12 +11,22 @@ export interface Box {
 }
 
 const count = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+const widths = new Map<string, number>(); // Each picture of a drag measures nearly the same words hundreds of times.
+const mostWidths = 5000;
+
 /** An estimate for the condensed font at 13 px. */
-export const textWidth = (text: string): number =>
-    text.length * 6.5 +
-    count(text, /[A-Z]/g) * 0.8 +
-    count(text, /[mwMW←→]/g) * 3 -
-    count(text, /[ ,.'1fijlrt]/g) * 2.7;
+export function textWidth(text: string): number {
+    let width = widths.get(text);
+    if (width !== undefined) return width;
+    width =
+        text.length * 6.5 +
+        count(text, /[A-Z]/g) * 0.8 +
+        count(text, /[mwMW←→]/g) * 3 -
+        count(text, /[ ,.'1fijlrt]/g) * 2.7;
+    if (widths.size >= mostWidths) widths.clear();
+    widths.set(text, width);
+    return width;
+}
 export const fitLabel = (labels: string[], room: number): string =>
     labels.find((text) => textWidth(text) + 8 <= room) ?? '';
 export const entryWidth = ({ label, term }: Entry): number =>
@@ -93,7 +103,7 @@ export class Space {
 
 const tenths = (value: number): number => Math.round(value * 10) / 10;
 export const path = (points: Point[]): string =>
-    points.length > 0 ? `M${points.map(([x, y]) => `${tenths(x)} ${tenths(y)}`).join('L')}` : '';
+    points.reduce((start, point) => `${start}${start ? 'L' : 'M'}${tenths(point[0])} ${tenths(point[1])}`, '');
 export const cross = ([x, y]: Point, r: number): string =>
     `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 export const circle = ([x, y]: Point, r: number): string =>

@@ -42,12 +42,14 @@ export class OutcomeMap {
     private readonly isRefining: Record<number, boolean> = {};
     private isClosed = false;
 
-    /** The events of `picture` suggest where the outcome may change, unless the track is not one of time. */
+    /** The events of `picture` suggest where the outcome may change, unless the track is not one of time.
+     * A map that is made before the reader has edited anything is `inAdvance`, so it does not hurry. */
     constructor(
         private readonly simulator: Simulator,
         readonly track: Track,
         picture: Picture,
         usesEvents: boolean,
+        private readonly inAdvance: boolean,
     ) {
         for (const node of track.nodes) this.known[node] = {};
         const own = picture.plan && track.locate(picture.plan).node;
@@ -98,15 +100,18 @@ export class OutcomeMap {
     private async judge(waiting: Position[]): Promise<void> {
         const { searchWidth } = this.simulator;
         const size = Math.min(largestBatch, Math.ceil(waiting.length / searchWidth));
+        const judgeBatch = async (): Promise<void> => {
+            const batch = this.isClosed ? [] : waiting.splice(0, size);
+            if (batch.length === 0) return;
+            const plans = batch.map(this.track.place);
+            const { outcomes } = await this.simulator.search({ case: 'judge', value: { plans } });
+            for (const [i, { node, at }] of batch.entries())
+                Object.assign(this.known[node] ?? {}, { [at]: outcomes[i] });
+            this.runs += batch.length;
+        };
         const work = async (): Promise<void> => {
-            while (waiting.length > 0 && !this.isClosed) {
-                const batch = waiting.splice(0, size);
-                const plans = batch.map(this.track.place);
-                const { outcomes } = await this.simulator.search({ case: 'judge', value: { plans } });
-                for (const [i, { node, at }] of batch.entries())
-                    Object.assign(this.known[node] ?? {}, { [at]: outcomes[i] });
-                this.runs += batch.length;
-            }
+            while (waiting.length > 0 && !this.isClosed)
+                await (this.inAdvance ? this.simulator.inTurn(judgeBatch) : judgeBatch());
         };
         await Promise.all(Array.from({ length: searchWidth }, work));
     }

@@ -2,7 +2,9 @@
 import { Tone, Verdict, type Figure, type Outcome } from '../../wire/gen/edit_pb';
 
 const english = new Intl.NumberFormat('en');
-export const formatCount = (n: number): string => english.format(Math.round(n));
+/* The formatter is slow, and most numbers need no separator. */
+export const formatCount = (n: number): string =>
+    n >= 0 && n < 999 ? `${Math.round(n)}` : english.format(Math.round(n));
 export const formatMs = (ms: number): string => `${formatCount(ms)} ms`;
 export const withUnit = (value: number, unit: string): string =>
     `${formatCount(value)}${unit === '%' ? '' : ' '}${unit}`.trim();

@@ -1,6 +1,6 @@
 <!-- The walkthrough's picture for a lab without a stage: a sequence diagram of the step, drawn up to the playhead. -->
 <script lang="ts">
-    import { onMount, untrack } from 'svelte';
+    import { untrack } from 'svelte';
     import { attemptArrows, chooseLanes, collectTraffic, incidentBands, maxArrows } from '../../diagram/contents';
     import Diagram from '../../diagram/Diagram.svelte';
     import { laneCapacity, layoutLaneFrame } from '../../diagram/frame';
@@ -10,6 +10,7 @@
     import { instant } from '../../model/format';
     import { roleOf } from '../../model/roles';
     import type { Session } from '../../model/session.svelte';
+    import { animate } from '../../shell/frames.svelte';
     import { clientsLane } from '../../timeline/clients';
     import { Paper, spansIn, type Piece } from '../../timeline/paper';
     import type { Bead } from '../../walk/picture';
@@ -18,6 +19,7 @@
 
     interface Props {
         session: Session;
+        revision: string | undefined; // See Staged.
         span: { from: number; to: number };
         at: number;
         isReplay: boolean;
@@ -27,7 +29,7 @@
         height: number;
         onbead: (n: number) => void;
     }
-    let { session, span, at, isReplay, cluster, beads, width, height, onbead }: Props = $props();
+    let { session, revision, span, at, isReplay, cluster, beads, width, height, onbead }: Props = $props();
 
     const paper = new Paper(
         (asked) => session.look(asked),
@@ -65,14 +67,14 @@
         return { node, name, role: fault || (leads ? 'leader' : ''), faulty: fault !== '' };
     }
 
-    onMount(() => {
-        let request = requestAnimationFrame(function fetchTiles(ms: number) {
-            request = requestAnimationFrame(fetchTiles);
-            paper.want(view, true, frame.length, ms, session.recorded ? Infinity : session.clock.now(ms));
+    paper.onturn = animate({
+        tick(ms) {
+            paper.want(view, true, frame.length, ms, session.recorded ? Infinity : session.clock.now(ms), revision);
             const found = paper.pieces(view, true);
             if (found.length !== pieces.length || found.some(({ tile }, i) => tile !== pieces[i]?.tile)) pieces = found;
-        });
-        return () => cancelAnimationFrame(request);
+        },
+        isMoving: () => revision === undefined,
+        inputs: () => [view.from, view.to, revision],
     });
 </script>
 
