@@ -5,6 +5,7 @@
 #include "life.h"
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -113,7 +114,8 @@ static uint64_t listen_for(struct life *lives, double span)
     uint64_t received = 0;
     double end = seconds() + span;
     while (seconds() < end) {
-        for (int i = 0; i < NODES; i++) {
+        /* If the nodes overload the machine, one pass over their rings can take minutes. */
+        for (int i = 0; i < NODES && seconds() < end; i++) {
             life_read(&lives[i]);
             for (size_t e = 0; e < lives[i].n; e++) {
                 received += is_receive(lives[i].events[e]);
@@ -161,6 +163,9 @@ static void bench_many(void)
     for (int i = 0; i < NODES; i++)
         memory += private_memory(lives[i].pid);
     print("heartbeat_200_private_memory", memory / NODES, "KiB/node");
+    /* Kill them all first, because a node needs the processor in order to exit. */
+    for (int i = 0; i < NODES; i++)
+        kill(lives[i].pid, SIGKILL);
     for (int i = 0; i < NODES; i++)
         life_end(&lives[i]);
     free(lives);

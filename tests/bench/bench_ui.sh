@@ -30,7 +30,8 @@ sizes=${ORRERY_BENCH_UI_SIZES:-1e2 1e4 1e6 1e7}
 node "$ORRERY_ROOT/tests/bench/ui_live.mjs"
 node "$ORRERY_ROOT/tests/bench/ui_sandboxes.mjs"
 [ -n "${ORRERY_BENCH_QUICK-}" ] || node "$ORRERY_ROOT/tests/bench/ui_walks.mjs"
-read -ra labs <<<"${ORRERY_BENCH_LABS:-${ORRERY_BENCH_QUICK:+rate-limiting}}"
+# A quick run uses a lab that has something for each of the following parts to measure.
+read -ra labs <<<"${ORRERY_BENCH_LABS:-${ORRERY_BENCH_QUICK:+lamport-clock}}"
 node "$ORRERY_ROOT/tests/bench/ui_hands_on.mjs" "${labs[@]}"
 ORRERY_BENCH_LABS="${labs[*]}" node "$ORRERY_ROOT/tests/bench/ui_controls.mjs" installed
 node "$ORRERY_ROOT/tests/bench/ui_lab_sandboxes.mjs" "${labs[@]}"

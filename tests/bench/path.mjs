@@ -37,7 +37,7 @@ function entriesFor({ kind, name, title }) {
     if (kind === 'task' || kind === 'assignment') return [{ lab: name, attempt }];
     if (kind === 'design') return [1, 2].map(situation => ({ lab: name, attempt: { passed: true, design: { situation, answer: String(situation) } } }));
     const completion = { lab: id, exercise: id, ask: title, measured, attempt };
-    if (kind === 'puzzle' || kind === 'experiment') return [completion];
+    if (kind !== 'walkthrough' && kind !== 'chapter') return [completion];
     const file = kind === 'chapter' ? name.replace('/', '/chapters/') : `${name}/lab`;
     const [questions = ''] = /^exercises:\n(?:[ #].*\n|\n)*/m.exec(readFileSync(join(root, 'labs', `${file}.yaml`), 'utf8')) ?? [];
     return [completion, ...[...questions.matchAll(/^ {2}- name: (\S+)/gm)].map(([, exercise]) => ({ lab: name, exercise, measured }))];

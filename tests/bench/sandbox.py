@@ -1,7 +1,7 @@
 """Runs Orrery's side of a comparison as a user does: `orrery sandbox`, with recording, narration and live checking.
 
 A figure is reported together with the number of events that the observer dropped, and with whether it was still
-checking, because live checking stops in a busy run. A benchmark fails if the recording stops.
+checking, because live checking stops in a very long run. A benchmark fails if the recording stops.
 For shell scripts, `sandbox.py LABEL` reports the same about the only active run."""
 
 import json
@@ -17,7 +17,7 @@ IDLE_EVENTS_MAX = 1000  # An idle cluster emits fewer events than this between t
 
 
 def settled_status(env=None):
-    """Returns the status once the observer has read its backlog, which would otherwise slow down the next system."""
+    """Returns the status once the observer has read and checked its backlog, which would otherwise slow down the next system."""
     newest = 0
 
     def poll():
@@ -27,7 +27,7 @@ def settled_status(env=None):
             raise Failed(f"the sandbox did not report its status: {done.stderr.strip()}")
         status = json.loads(done.stdout)
         before, newest = newest, status["newest"]
-        return status if newest - before < IDLE_EVENTS_MAX else None
+        return status if newest - before < IDLE_EVENTS_MAX and "catching up" not in status["trouble"] else None
 
     status = wait_for("the end of the observer's backlog", poll)
     if not status["recording"] or "recording stopped" in status["trouble"]:

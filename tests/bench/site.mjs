@@ -64,6 +64,12 @@ async function browserLoad(page) {
     return 10 * (await seconds() - before);
 }
 
+/** V8 shrinks the heap of a page that has fallen idle. It does so once, at no fixed time, so this takes a median. */
+async function idleLoad(page) {
+    await page.waitForTimeout(20_000);
+    return quantile([await browserLoad(page), await browserLoad(page), await browserLoad(page)], 0.5);
+}
+
 /** A headless page is always visible, so this tells the page that it is hidden. */
 function hidePage() {
     Object.defineProperties(document, { hidden: { value: true }, visibilityState: { value: 'hidden' } });
@@ -76,23 +82,49 @@ async function home() {
         visits.push(await withFreshPage(async (page, served) => {
             await waitForIdleBrowser(page);
             await page.goto(served.address, { waitUntil: 'commit' });
-            const ms = await (await page.waitForFunction(() => document.querySelector('.live-cluster .message') && performance.now())).jsonValue();
+            const ms = await (await page.waitForFunction(() => document.querySelector('.live-cluster.ready') && performance.now())).jsonValue();
             await page.getByRole('button', { name: 'Kill n1, leader' }).click();
             await page.getByText('it is the new leader').waitFor();
             return { ms, bytes: served.sent.reduce((sum, one) => sum + one.bytes, 0) };
         }));
     say('a first visit to the home page and a failover fetch', Math.max(...visits.map(one => one.bytes)) / 1e3, 'kB', 1200);
     say('its cluster moves after, median of five', quantile(visits.map(one => one.ms), 0.5), 'ms', 1000);
+}
+
+/** Counts the frames that reach the screen, whichever thread has drawn them. */
+async function framesPerSecond(page) {
+    const browser = page.context().browser();
+    await browser.startTracing(page, { categories: ['viz'] });
+    await page.waitForTimeout(3000);
+    const { traceEvents } = JSON.parse(await browser.stopTracing());
+    const times = traceEvents.filter(({ name }) => name === 'DirectRenderer::DrawFrame').map(({ ts }) => ts / 1e6);
+    return (times.length - 1) / (Math.max(...times) - Math.min(...times));
+}
+
+async function processorLoad() {
     await withFreshPage(async (page, served) => {
         await page.goto(served.address);
-        await page.locator('.live-cluster.ready').waitFor();
-        say('the home page uses, in view', await browserLoad(page), '% of a core');
+        await page.locator('.toc-card').first().waitFor();
+        say('the home page uses, in view', await browserLoad(page), '% of a core', 20);
+        say('the home page draws', await framesPerSecond(page), 'frames/s');
         await page.mouse.wheel(0, 2000);
         say('the home page uses, scrolled past its cluster', await browserLoad(page), '% of a core');
         await page.mouse.wheel(0, -2000);
         await page.evaluate(hidePage);
-        await page.waitForTimeout(30_000); // V8 first shrinks the heap of a page that has fallen idle.
-        say('the home page uses, hidden', await browserLoad(page), '% of a core', 1);
+        say('the home page uses, hidden', await idleLoad(page), '% of a core', 1);
+    });
+    await withFreshPage(async (page, served) => {
+        await page.goto(`${served.address}#/guide/raft`);
+        await page.locator('.figure-canvas .picture, .run-diagram').first().waitFor();
+        say('a guide that nobody touches uses', await idleLoad(page), '% of a core', 1);
+    });
+    await withFreshPage(async (page, served) => {
+        await page.goto(`${served.address}#/lab/raft?seed=7`);
+        await page.locator('.say[data-phase=again]').waitFor();
+        say('a playing walkthrough uses', await browserLoad(page), '% of a core');
+        await page.getByRole('button', { name: 'Replay this step' }).click();
+        await page.getByRole('button', { name: 'Pause' }).click();
+        say('a paused walkthrough uses', await idleLoad(page), '% of a core', 1);
     });
 }
 
@@ -176,14 +208,16 @@ async function speed() {
 
 /** Plays each lab without a browser. The CPU time of one turn must fit in a frame. */
 async function turns() {
-    const { HeadlessObserver, playLab } = await load(join(built, 'scripts/headless.ts'));
+    const { HeadlessObserver, playLab, timeTurns } = await load(join(built, 'scripts/headless.ts'));
     const read = name => new Uint8Array(readFileSync(join(built, 'site', name)));
     const unpacked = name => gunzipSync(read(`${name}.packed`));
     for (const lab of labs) {
         const given = { ...JSON.parse(unpacked('labs')), module: new WebAssembly.Module(unpacked('orrery')) };
-        const played = await playLab(await HeadlessObserver.start(given, read), lab);
+        const headless = await HeadlessObserver.start(given, read);
+        const durations = timeTurns(headless);
+        const played = playLab(headless, lab);
         if (played.failures.length > 0) throw new Error(`${lab}: ${played.failures.join('; ')}`);
-        say(`${lab}: a turn of the module alone, p99`, quantile(played.turns, 0.99), 'ms', 16);
+        say(`${lab}: a turn of the module alone, p99`, quantile(durations, 0.99), 'ms', 16);
     }
 }
 
@@ -343,7 +377,7 @@ async function guides() {
 
 const script = name => () => execFileSync(process.execPath, [join(root, 'tests/bench', name), 'site'], { stdio: 'inherit' });
 
-const parts = { home, search, visit, attention, guides, editable: () => measureEditableRuns(withFreshPage, words(process.env.ORRERY_BENCH_LABS, labsWith('figures'))), controls: script('ui_controls.mjs'), path: script('path.mjs'), speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
+const parts = { home, load: processorLoad, search, visit, attention, guides, editable: () => measureEditableRuns(withFreshPage, words(process.env.ORRERY_BENCH_LABS, labsWith('figures'))), controls: script('ui_controls.mjs'), path: script('path.mjs'), speed, turns, walks, python, model, shards: () => measurePython('raft-shards', 800) };
 const wanted = words(process.env.ORRERY_BENCH_SITE, Object.keys(parts));
 if (wanted.some(part => !Object.hasOwn(parts, part))) {
     console.error(`ORRERY_BENCH_SITE wants some of: ${Object.keys(parts).join(' ')}`);

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { quantile, say } from './ui_observer.mjs';
 
 const moves = 40;
+const [medianMs, slowestMs] = [16, 33]; // One and two frames.
+const drags = [];
 
 /** Runs in the page. Records the time from each pointer move to the layout of its picture. */
 function watchMoves(run) {
@@ -78,7 +80,9 @@ async function measureRun(page, run, name, isFree) {
     const invitation = run.locator('.invitation rect');
     if (!isFree && (await invitation.count()) === 0) return;
     const took = await (isFree ? measureFreeRun(page, run, name) : timeDrag(page, run, invitation));
-    if (took.length > 0) say(`${name}: from a pointer move to its picture, 95th percentile of ${took.length}`, quantile(took, 0.95), 'ms', 16);
+    if (took.length === 0) return;
+    say(`${name}: from a pointer move to its picture, 95th percentile of ${took.length}`, quantile(took, 0.95), 'ms', slowestMs);
+    drags.push({ name, ms: quantile(took, 0.95) });
 }
 
 export async function measureEditableRuns(withFreshPage, labs) {
@@ -91,7 +95,7 @@ export async function measureEditableRuns(withFreshPage, labs) {
             await page.locator('.run-diagram').first().waitFor();
             await page.waitForFunction(() => !document.querySelector('figure[aria-busy=true]'));
             for (const figure of await page.locator('figure[data-kind=editable]').all()) {
-                await figure.scrollIntoViewIfNeeded();
+                await figure.evaluate(it => it.scrollIntoView({ behavior: 'instant' }));
                 const name = await figure.getAttribute('data-figure');
                 await measureRun(page, figure.locator('.editable'), `${lab}/${name}`, name === 'break-it' && has(lab, 'what-if'));
             }
@@ -101,4 +105,8 @@ export async function measureEditableRuns(withFreshPage, labs) {
                 await measureRun(page, page.locator('.editable'), `${lab}/${figure}`, true);
             }
         });
+    if (drags.length === 0) return;
+    const slowest = drags.reduce((a, b) => (b.ms > a.ms ? b : a));
+    say(`a drag in the median figure of ${drags.length}, 95th percentile`, quantile(drags.map(({ ms }) => ms), 0.5), 'ms', medianMs);
+    say(`a drag in the slowest figure, ${slowest.name}, 95th percentile`, slowest.ms, 'ms', slowestMs);
 }

@@ -18,6 +18,7 @@ BUILDS = [ORRERY, *filter(None, [os.environ.get("ORRERY_BENCH_BASELINE")])]
 RELAY = str(Path(os.environ["ORRERY_BIN"]).parent / "tests/relay")
 PROGRAMS = Path(os.environ["ORRERY_ROOT"]) / "tests/programs"
 QUICK = bool(os.environ.get("ORRERY_BENCH_QUICK"))
+QUICK_SEEDS = 4
 TOKENS = "64"
 # Server messages per operation in Maelstrom's guide, for flooding on 25 nodes.
 PUBLISHED = {"grid": 27.8, "tree4": 12.0, "total": 290.6}
@@ -110,7 +111,7 @@ def seeds(broadcast: str, folder: str) -> None:
         ("Node", 100, ["node", str(PROGRAMS / "broadcast.js")]),
         *go_programs(folder),
     ):
-        count = max(50, aim // 4)  # Fewer seeds would mostly measure the start of the processes.
+        count = QUICK_SEEDS if QUICK else max(50, aim // 4)  # Fewer seeds would mostly measure the start of the processes.
         progress(f"{count} simulated seeds in {language}")
         orrery_try("broadcast --nodes 1 --for 1s --faults none --seeds 1", *program)  # Fills the compiler's cache.
         seconds = []
@@ -152,8 +153,9 @@ def seeds_per_minute(count: int, *program: str) -> float:
 
 def native_seeds(broadcast: str, folder: str) -> None:
     for name, aim, count, program in list(native_programs(folder)):
-        progress(f"{count} simulated seeds in {name}, in turns with 250 in C")
-        rounds = [(seeds_per_minute(count, *program), seeds_per_minute(250, broadcast)) for _ in range(3 if aim and not QUICK else 1)]
+        count, c_count = (QUICK_SEEDS, QUICK_SEEDS) if QUICK else (count, 250)
+        progress(f"{count} simulated seeds in {name}, in turns with {c_count} in C")
+        rounds = [(seeds_per_minute(count, *program), seeds_per_minute(c_count, broadcast)) for _ in range(3 if aim and not QUICK else 1)]
         ratio = statistics.median(native / c for native, c in rounds)
         figure(f"simulated seeds, {name}", statistics.median(native for native, _ in rounds), "per minute")
         figure(f"simulated seeds, {name}, relative to C", ratio, "times", f">= {aim}" if aim else "", ratio >= aim)
@@ -179,7 +181,7 @@ def timed(command: list[str], typed: str = "") -> tuple[float, str]:
 
 def failing_tests(folder: str) -> Iterator[list[str]]:
     """Yields the arguments that run the first failing seed of each C solution's first known mistakes."""
-    for cases in sorted(PROGRAMS.parent.glob("assignments/*/cases.txt")):
+    for cases in sorted(PROGRAMS.parent.glob("assignments/*/cases.txt"))[:3 if QUICK else None]:
         text, program = cases.read_text(), f"{folder}/solution"
         source = (re.findall(r"^source +(\S+)", text, re.M) or ["solution.c"])[0]
         if not source.endswith(".c"):
@@ -264,9 +266,9 @@ def own_kv_solutions(folder: str) -> Iterator[tuple[str, Path, str]]:
     for edition in ("2024", "2025"):
         for layer in ("mit_raft/common", "mit_raft/2025", "mit_kv/common", f"mit_kv/{edition}"):
             shutil.copytree(PROGRAMS.parent / layer, Path(folder) / edition, dirs_exist_ok=True)
-    for lab, bug in (("2024/kvraft", ""), ("2025/kvraft1", ""), ("2024/shardkv", ""), ("2025/shardkv1", ""),
-                     ("2024/kvraft", "bug-snapshot-forgets-clerks"), ("2025/kvraft1", "bug-trusts-wrong-leader"),
-                     ("2024/shardkv", "bug-move-forgets-clerks")):
+    correct = [("2024/kvraft", ""), ("2025/kvraft1", ""), ("2024/shardkv", ""), ("2025/shardkv1", "")]
+    buggy = [("2024/kvraft", "bug-snapshot-forgets-clerks"), ("2025/kvraft1", "bug-trusts-wrong-leader"), ("2024/shardkv", "bug-move-forgets-clerks")]
+    for lab, bug in (correct[0], buggy[0]) if QUICK else correct + buggy:
         yield bug or lab, Path(folder) / lab, bug
 
 

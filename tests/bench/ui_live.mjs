@@ -79,7 +79,7 @@ async function frames(browser, address) {
     await page.evaluate(() => void (location.hash = '#/sandbox/heartbeat?fast'));
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('article', { name: /n3: phi .*trusted/ }).waitFor();
-    const run = await page.locator('.run .mono').first().innerText();
+    const run = await page.locator('#runmenu .mono').first().textContent();
     const seen = await page.evaluate(async ms => {
         const [drawn, painted] = [[], []];
         const now = () => performance.timeOrigin + performance.now();
