@@ -54,7 +54,7 @@ describe('tasks', () => {
         const assignment = `#/exercises?title=Week+1&item=${cause}:2&item=${tune}:3&item=${diagnose}:1`;
         await visit(page, own.address, assignment);
         await page.getByLabel('Your name or student ID').fill('Student 3'); // This name's hidden bug is the wall clock.
-        await page.getByRole('link', { name: /Two servers suspect each other/ }).click();
+        await page.getByRole('link', { name: /^Exercise Two servers suspect/ }).click();
 
         await prepared.waitFor();
         const first = await paused(own, page);
