@@ -43,12 +43,17 @@ static void add_chapter(void *ctx, const Orrery__Lab *chapter)
     MESSAGE_APPEND(all, chapters, message_copy(&chapter->base));
 }
 
+/* A lab's checklist stays as it is if the guide shows no figure. A guide without a lab has no list
+ * yet. */
 static Orrery__Checklist *add_guide(Orrery__Checklist *list, const char *path,
                                     const Orrery__Lab *lab, const Orrery__Notebook *notebook)
 {
-    Orrery__Checklist *challenges = challenges_list(path, lab->name);
-    list = checklist_add_guide(list, lab, notebook);
-    checklist_add_challenges(list, challenges, notebook);
+    Orrery__Checklist *challenges =
+        !list || guide_has_figure_files(path) ? challenges_list(path, lab->name) : NULL;
+    if (challenges || !list)
+        list = checklist_add_guide(list, lab, notebook);
+    if (challenges)
+        checklist_add_challenges(list, challenges, notebook);
     orrery__checklist__free_unpacked(challenges, NULL);
     return list;
 }
@@ -72,8 +77,7 @@ static void add_lab(Orrery__Labs *all, const char *path, const Orrery__Lab *lab,
     tasks_mark_unlisted(lab, all);
     add_what_ifs(all, path, lab->name);
     Orrery__Checklist *list = checklist_make(lab, all, notebook);
-    MESSAGE_APPEND(all, checklists,
-                   guide_has_figures(path) ? add_guide(list, path, lab, notebook) : list);
+    MESSAGE_APPEND(all, checklists, add_guide(list, path, lab, notebook));
 }
 
 static void add_lone_guide(Orrery__Labs *all, const struct found_lab *found,

@@ -63,14 +63,17 @@ Orrery__Checklist *challenges_list(const char *path, const char *lab)
         list->items[i]->kind = ITEM_KIND(CHALLENGE);
     if (list)
         return list;
-    list = message_copy(&((Orrery__Checklist)ORRERY__CHECKLIST__INIT).base);
     Orrery__Lab *text = message_copy(&((Orrery__Lab)ORRERY__LAB__INIT).base);
     Orrery__Guide *guide = message_copy(&((Orrery__Guide)ORRERY__GUIDE__INIT).base);
     if (lab_load_guide(path, text, why, sizeof why))
         markdown_split(text->guide, guide, NULL);
-    for (size_t i = 0; i < guide->n_blocks; i++)
-        if (lab_name_ok(guide->blocks[i]->figure))
-            add_figure(list, path, lab, guide->blocks[i]->figure);
+    for (size_t i = 0; i < guide->n_blocks; i++) {
+        const char *figure = guide->blocks[i]->figure;
+        if (*figure && !list)
+            list = message_copy(&((Orrery__Checklist)ORRERY__CHECKLIST__INIT).base);
+        if (lab_name_ok(figure))
+            add_figure(list, path, lab, figure);
+    }
     orrery__guide__free_unpacked(guide, NULL);
     orrery__lab__free_unpacked(text, NULL);
     return list;

@@ -28,31 +28,12 @@ static void note_figure(void *found, const char *name)
     *(bool *)found |= extension && strcmp(extension, ".yaml") == 0 && !guide_is_what_if(figure);
 }
 
-static bool text_shows_figure(const char *path)
+bool guide_has_figure_files(const char *path)
 {
-    char why[LAB_PATH_MAX + 200];
-    Orrery__Lab *text = message_copy(&((Orrery__Lab)ORRERY__LAB__INIT).base);
-    Orrery__Guide *guide = message_copy(&((Orrery__Guide)ORRERY__GUIDE__INIT).base);
-    bool found = false;
-    if (lab_load_guide(path, text, why, sizeof why))
-        markdown_split(text->guide, guide, NULL);
-    for (size_t i = 0; i < guide->n_blocks; i++)
-        found |= *guide->blocks[i]->figure != '\0';
-    orrery__guide__free_unpacked(guide, NULL);
-    orrery__lab__free_unpacked(text, NULL);
-    return found;
-}
-
-/* A teacher's lab may have a folder of the same name that holds only images or data. The browser
- * version has a summary of real figures, so that it need not download the text. */
-bool guide_has_figures(const char *path)
-{
-    char folder[LAB_PATH_MAX], summary[LAB_PATH_MAX];
+    char folder[LAB_PATH_MAX];
     bool found = false;
     path_beside(path, "figures", folder);
-    lab_part_path(path, "summaries/figures", "challenges", summary);
-    return folder_each(folder, note_figure, &found) && found &&
-           (file_is_there(summary) || text_shows_figure(path));
+    return folder_each(folder, note_figure, &found) && found;
 }
 
 bool guide_find(const char *name, struct found_lab *into, char *why, size_t why_size)

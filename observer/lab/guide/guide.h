@@ -8,8 +8,8 @@
 
 enum { GUIDE_FIGURES_MAX = 40 };
 
-/* `path` is that of a struct found_lab. */
-bool guide_has_figures(const char *path);
+/* `path` is that of a struct found_lab. The guide's text need not show any of these files. */
+bool guide_has_figure_files(const char *path);
 
 /* Returns the guide's lab with guide.yaml applied to it. A guide without a lab gets a lab that has
  * nothing else. On failure, returns NULL and puts the first error in `why`. */
