@@ -152,3 +152,33 @@ scenarios:
     max_writes_per_key: 2
     faults: interrupted-write
     fault_interval: 1200ms
+  # A ballot waits for three appends in a row.
+  - name: long-stall
+    since: 1.10.0
+    summary: All disks stall for over three minutes while the clients wait, and then the power fails.
+    seeds: 1
+    duration: 202s
+    recovery: 5s
+    rate: 5
+    latency: 10ms
+    key_count: 1
+    max_writes_per_key: 1
+    faults: stall
+    fault_delay: 1s
+    fault_interval: 202s
+    settings: [timeout_ms=200000, requests_until_ms=4000]
+  - name: long-partition
+    since: 1.10.0
+    summary: A node is cut off for over a minute while its clients wait.
+    seeds: 1
+    concurrency: 3n
+    duration: 72s
+    recovery: 5s
+    rate: 10
+    latency: 10ms
+    key_count: 1
+    max_writes_per_key: 4
+    faults: rotation
+    fault_delay: 1s
+    fault_interval: 72s
+    settings: [timeout_ms=70000, requests_until_ms=4000]

@@ -86,3 +86,15 @@ scenarios:
     faults: [pause, clock-origins]
     fault_interval: 3s
     settings: timeout_ms=2000
+  - name: long-pause
+    since: 1.10.0
+    summary: Two nodes pause for over a minute in the middle of their work, while the clients wait.
+    nodes: 3
+    duration: 72s
+    recovery: 3s
+    rate: 200
+    latency: 20ms
+    key_count: 1
+    faults: long-pause
+    fault_interval: 70s
+    settings: [timeout_ms=75000, requests_until_ms=2500]

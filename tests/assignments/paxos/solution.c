@@ -3,6 +3,7 @@
 #include "../mistake.h"
 
 enum { PHASE_TIMEOUT_MS = 300, BACKOFF_MS = 20, DOUBLINGS_MAX = 4, GIVE_UP_MS = 1900 };
+enum { MINUTE_MS = 60000 };
 enum { BUCKETS = 1024, RECORD_SIZE = 200 };
 
 enum phase { IDLE, PREPARING, ACCEPTING };
@@ -221,13 +222,23 @@ static void abandon_ballot(void *instance)
                               start_ballot, x);
 }
 
+static void decide_alone(void *instance)
+{
+    struct instance *x = instance;
+    decide(x, x->value);
+}
+
 static void start_phase(struct instance *x, enum phase phase)
 {
     x->phase = phase;
     x->n_replies = 0;
     memset(x->replied, 0, sizeof x->replied);
     node_cancel(x->timer);
-    x->timer = node_after(PHASE_TIMEOUT_MS, abandon_ballot, x);
+    if (mistake("peer-timeout"))
+        x->timer = node_after(MINUTE_MS, decide_alone, x);
+    else
+        x->timer =
+            node_after(mistake("patient") ? 2 * MINUTE_MS : PHASE_TIMEOUT_MS, abandon_ballot, x);
     for (int i = 0; i < node.count; i++)
         if (phase == PREPARING)
             node_send(node.ids[i], "prepare", "{\"key\":%lld,\"ballot\":%lld}", x->key, x->ballot);

@@ -3,16 +3,18 @@
 // second attempt changes nothing. A send is acknowledged only when lin-kv is known to hold its record. A
 // commit that is not above an offset known to be stored needs no request, because the highest one is kept.
 // With the argument "commits-behind", it wrongly acknowledges a commit before lin-kv has it.
+// With "lease", every node appends by itself under a lock that expires, and it waits for any read.
 const node = require('./orrery');
 
 const commitsBehind = process.argv.includes('commits-behind');
 const noTakeover = process.argv.includes('no-takeover');
+const usesLease = process.argv.includes('lease');
 const logs = {},
     queues = {},
     stored = {};
 async function fetch(key, missing) {
     try {
-        return await node.linKv.read(key);
+        return (await node.rpc('lin-kv', { type: 'read', key }, usesLease ? Infinity : 1000)).value;
     } catch (error) {
         if (error.code === 20) return missing;
         throw error;
@@ -23,6 +25,18 @@ const learn = (key, log) => {
     if (log.length > (logs[key]?.length ?? -1)) logs[key] = log;
     return logs[key];
 };
+
+// This mistake takes a lock that has been held for a minute, although its holder may only be paused.
+async function writeUnderLease(key, log, next) {
+    const tryLock = () => node.linKv.cas('lock/' + key, 'free', 'held', true).then(() => true, () => false);
+    for (const deadline = Date.now() + 60000; !(await tryLock()) && Date.now() < deadline; )
+        await new Promise((done) => setTimeout(done, 200));
+    const isCurrent = (await fetch('log/' + key, [])).length === log.length;
+    if (isCurrent) await node.linKv.write('log/' + key, next);
+    await node.linKv.write('lock/' + key, 'free');
+    if (!isCurrent) throw new Error('the log has grown');
+}
+
 async function drain(key) {
     const queue = queues[key];
     while (queue.length) {
@@ -34,7 +48,7 @@ async function drain(key) {
         if (!queue.length) break;
         const next = [...log, ...new Set(queue.map((item) => item.msg))];
         try {
-            await node.linKv.cas('log/' + key, log, next, true);
+            await (usesLease ? writeUnderLease(key, log, next) : node.linKv.cas('log/' + key, log, next, true));
             learn(key, next);
         } catch {
             await fetch('log/' + key, []).then(
@@ -58,7 +72,7 @@ node.on('send', async (request) => {
     const { key, msg } = request.body,
         owner = node.ids[[...key].reduce((sum, c) => sum + c.charCodeAt(0), 0) % node.ids.length];
     const offset =
-        owner === node.id
+        owner === node.id || usesLease
             ? await append(key, msg)
             : await node.rpc(owner, { type: 'append', key, msg }, 300).then(
                   (reply) => reply.offset,
