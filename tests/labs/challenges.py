@@ -81,6 +81,11 @@ class Challenges(unittest.TestCase):
         self.assertIn("the same happens without the fault", row["notes"])
         self.assertIn("two-faults-without-fault", orrery("guide", "raft", "--figure", "break-it", "--plan", plan).stdout)
 
+    def test_a_crash_that_avoids_the_congestion_earns_nothing(self):
+        name = "heartbeat/adaptive/constant"
+        for at, total in ((200, "0"), (1690, "0"), (2000, "1")):
+            self.assertEqual(self.grade([name], claim(name, f"edition 12; dial 520; crash n2 at {at}"))["total"], total, at)
+
     def test_students_share_an_attack_only_if_they_chose_the_same_rules(self):
         Path("set.yaml").write_text(f"items:\n  - challenge: {REPAIR}\n")
         choices = {f"s{i}": int(i % 3 != 2) for i in range(3 * os.cpu_count())}

@@ -19,16 +19,16 @@ editable:
     - say: A write needs ___.
       choices:
         - {say: two in-sync replicas, settings: [min_insync_replicas=2]}
-        - {say: one in-sync replica, settings: [min_insync_replicas=1]}
+        - {say: one in-sync replica, settings: [min_insync_replicas=1], wrong: true}
     - say: The controller elects ___.
       choices:
         - {say: only members of the ISR}
-        - {say: any replica if it must, settings: [unclean_leader_election_enable=true]}
+        - {say: any replica if it must, settings: [unclean_leader_election_enable=true], wrong: true}
     - say: A follower truncates ___.
       choices:
         - {say: by leader epoch}
         - {say: to its high watermark, flaws: [truncate-to-watermark], wrong: true}
-  attack: {faults: [lasting-crash, isolate], most: 2, nodes: [1, 2], finds: [unsafe]}
+  attack: {faults: [lasting-crash, isolate, one-each], most: 3, nodes: [1, 2], finds: [unsafe, stranded]}
   challenges:
     - name: refuse
       say: Keep the rules and the leader, and make sure that the producer never gets an ack for B.

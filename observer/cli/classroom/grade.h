@@ -4,6 +4,7 @@
 
 #include "cli/classroom/class_list.h"
 #include "cli/labs/problem_set.h"
+#include "core/core.h"
 #include "course/assignment.h"
 #include "guide.pb-c.h"
 
@@ -12,8 +13,8 @@ enum { GRADE_REASON_MAX = 500 };
 /* What the labs say about an item that assigns completions. It is read once for the whole class. */
 struct assigned_item {
     Orrery__Checklist *completions;
-    Orrery__PlayedFigure *figure; /* That of a challenge. */
-    bool is_left_out;             /* The lab no longer has the item. */
+    Orrery__PlayedFigure *figures[EDITION + 1]; /* A challenge's figure in each edition, or NULL. */
+    bool is_left_out;                           /* The lab no longer has the item. */
 };
 
 struct grades {
@@ -79,8 +80,6 @@ bool grade_extract_programs(struct grades *g, const char *folder);
 /* The functions below are defined in grade_challenges.c. */
 struct sound_rules *sound_rules_new(void);
 void sound_rules_free(struct sound_rules *sound);
-/* Reads the figure of the challenge LAB/FIGURE/NAME. */
-Orrery__PlayedFigure *grade_read_figure(const char *name);
 /* Returns whether the attempt's plan solves the set's item `index`, and otherwise sets `reason`. */
 bool grade_replay_challenge(struct grades *g, Orrery__GradeRow *row, size_t index,
                             const Orrery__TaskAttempt *attempt, char reason[GRADE_REASON_MAX]);

@@ -58,11 +58,16 @@ static const char *refute_rules_once(struct sound_rules *sound, const char *name
     return why;
 }
 
-Orrery__PlayedFigure *grade_read_figure(const char *name)
+/* Returns the challenge's figure as the student saw it, and reads it only the first time. */
+static const Orrery__PlayedFigure *figure_in_edition(struct assigned_item *item, uint32_t edition)
 {
-    char lab[LAB_NAME_MAX], figure[LAB_NAME_MAX];
-    chapter_split(chapter_split(name, lab), figure);
-    return guide_play_figure(lab, figure, "");
+    char lab[LAB_NAME_MAX], figure[LAB_NAME_MAX], plan[32];
+    edition = edition < EDITION ? edition : EDITION;
+    chapter_split(chapter_split(item->completions->items[0]->name, lab), figure);
+    (void)snprintf(plan, sizeof plan, "edition %u", edition);
+    if (!item->figures[edition])
+        item->figures[edition] = guide_play_figure(lab, figure, plan);
+    return item->figures[edition];
 }
 
 static const char *refute_plan(struct sound_rules *sound, const char *name,
@@ -86,12 +91,12 @@ bool grade_replay_challenge(struct grades *g, Orrery__GradeRow *row, size_t inde
                             const Orrery__TaskAttempt *attempt, char reason[GRADE_REASON_MAX])
 {
     char why[300], clean[300];
-    const Orrery__PlayedFigure *played = g->assigned[index].figure;
     const char *name = g->assigned[index].completions->items[0]->name;
     const char *text = attempt->n_commands == 1 ? attempt->commands[0]->line : "";
     const bool has_edition = strncmp(text, "edition ", strlen("edition ")) == 0;
     Orrery__SimulatedCluster needs = {
         .edition = has_edition ? (uint32_t)strtoul(text + strlen("edition "), NULL, 10) : 0};
+    const Orrery__PlayedFigure *played = figure_in_edition(&g->assigned[index], needs.edition);
     struct arena pool;
     pool_init(&pool);
     /* The student is not to blame for a newer edition or a broken figure. */

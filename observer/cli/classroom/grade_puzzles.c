@@ -109,8 +109,6 @@ static struct assigned_item read_assigned_item(const Orrery__ProblemSetItem *ite
 {
     struct assigned_item assigned = {.completions = problem_set_completions(item)};
     assigned.is_left_out = assigned.completions->n_items == 0;
-    if (*item->challenge && !assigned.is_left_out)
-        assigned.figure = grade_read_figure(assigned.completions->items[0]->name);
     /* The student may have solved it while the lab had it. */
     if (*item->puzzle && assigned.is_left_out) {
         Orrery__ChecklistItem former = ORRERY__CHECKLIST_ITEM__INIT;
@@ -133,7 +131,8 @@ void grade_free_assigned(struct grades *g)
 {
     for (size_t i = 0; i < g->set->n_items; i++) {
         orrery__checklist__free_unpacked(g->assigned[i].completions, NULL);
-        orrery__played_figure__free_unpacked(g->assigned[i].figure, NULL);
+        for (uint32_t edition = 0; edition <= EDITION; edition++)
+            orrery__played_figure__free_unpacked(g->assigned[i].figures[edition], NULL);
     }
     free(g->assigned);
     sound_rules_free(g->sound_rules);

@@ -284,12 +284,14 @@ bool guide_has_figure(const char *path, const char *figure)
     return file_is_there(file);
 }
 
-void guide_find_earlier_what_if(const char *lab_path, const char *figure, const char *plan_text,
-                                char path[LAB_PATH_MAX])
+void guide_find_earlier_figure(const char *lab_path, const char *figure, const char *plan_text,
+                               char path[LAB_PATH_MAX])
 {
     const char *named = strstr(plan_text, "edition ");
     const unsigned long edition = named ? strtoul(named + strlen("edition "), NULL, 10) : 0;
-    for (unsigned long last = plan_latest_edition(); edition > 0 && last >= edition; last--) {
+    if (edition < PLAN_FIRST_EDITION)
+        return;
+    for (unsigned long last = plan_latest_edition(); last >= edition; last--) {
         char name[LAB_NAME_MAX], earlier[LAB_PATH_MAX];
         (void)snprintf(name, sizeof name, "%s-%lu", figure, last);
         lab_part_path(lab_path, "earlier", name, earlier);

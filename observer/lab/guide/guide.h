@@ -41,7 +41,7 @@ bool guide_is_what_if(const char *figure);
 bool guide_has_figure(const char *path, const char *figure);
 /* If the figure has changed since the plan's edition, replaces `path` with the file that this
  * edition used. That is earlier/FIGURE-N.yaml, where N is the last edition that used it. */
-void guide_find_earlier_what_if(const char *lab_path, const char *figure, const char *plan_text,
-                                char path[LAB_PATH_MAX]);
+void guide_find_earlier_figure(const char *lab_path, const char *figure, const char *plan_text,
+                               char path[LAB_PATH_MAX]);
 
 #endif

@@ -2,19 +2,20 @@
 
 #include "core/old_bugs.h"
 #include "sim/edit/attack.h"
+#include "sim/edit/picture.h"
 #include "sim/edit/plan_text.h"
 #include "sim/edit/simulate.h"
 
 #include <string.h>
 
-static const char any_one_fault[] = "one-fault";
+static bool is_about_any_fault(const char *fact)
+{
+    return strcmp(fact, common_facts[FACT_ONE_FAULT]) == 0;
+}
 
 static bool names_a_fault(const char *fact)
 {
-    for (enum fault_kind kind = 0; kind < FAULT_KINDS; kind++)
-        if (strcmp(fact, fault_kind_names[kind]) == 0)
-            return true;
-    return strcmp(fact, any_one_fault) == 0;
+    return fault_kind_named(fact) != FAULT_KINDS || is_about_any_fault(fact);
 }
 
 static const char *refute_outcome(const Edit__Challenge *challenge, const Edit__Outcome *outcome,
@@ -39,7 +40,7 @@ static Edit__Plan *without_faults(const Edit__Plan *plan, const char *fact, stru
     rest->n_faults = 0;
     for (size_t i = 0; i < plan->n_faults; i++) {
         Edit__Fault *fault = plan->faults[i];
-        if (fault->fixed || (strcmp(fact, fault->kind) != 0 && strcmp(fact, any_one_fault) != 0))
+        if (fault->fixed || (strcmp(fact, fault->kind) != 0 && !is_about_any_fault(fact)))
             rest->faults[rest->n_faults++] = fault;
     }
     return rest;

@@ -7,6 +7,7 @@
 #include "core/settings.h"
 #include "registry/subject.h"
 #include "sim/edit/challenge.h"
+#include "sim/edit/picture.h"
 #include "sim/edit/script.h"
 #include "sim/edit/story.h"
 
@@ -16,12 +17,9 @@
 enum { WHY_SIZE = 500 };
 
 static const char *const gestures[] = {"move", "restart", "request", "add-request", "map", NULL};
-static const char *const attacks[] = {"quick-crash", "lasting-crash", "in-a-row",
-                                      "race",        "slide",         NULL};
+static const char *const attacks[] = {"quick-crash", "lasting-crash", "in-a-row", "race",
+                                      "one-each",    "slide",         NULL};
 static const char *const common_parts[] = {"power-cut", "travel-time", "sentence-only", NULL};
-static const char *const common_facts[] = {"safe",       "stalled",      "unsafe",
-                                           "no-fault",   "one-fault",    "repaired",
-                                           "wrong-rule", "changed-rule", NULL};
 
 /* --- lists of known words --- */
 

@@ -492,6 +492,7 @@ static const char *count_stranded(struct partition *p)
         story_mark(p->run, EDIT__MARK__KIND__TOTAL, 0, fmax(outage->from_ms, w->discarded_at),
                    TONE_VOTE, "%u|stranded", count);
     }
+    story_fact(p->run, count > 0, "stranded");
     return count ? story_text(p->run, " Only %s has %s.", story_name(p->run, p->leader), values)
                  : "";
 }
@@ -610,8 +611,8 @@ static const char *const harms[] = {"kafka/written", NULL};
 static const char *const others[] = {"producer", NULL};
 
 static const char *const parts[] = {"watermarks", "copies", "truncation", NULL};
-static const char *const facts[] = {"acknowledged-lost", "recognized", "two-copies", "rejected",
-                                    NULL};
+static const char *const facts[] = {"acknowledged-lost", "recognized", "two-copies",
+                                    "rejected",          "stranded",   NULL};
 
 const struct story kafka_story = {.harms = harms,
                                   .others = others,
