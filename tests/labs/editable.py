@@ -85,6 +85,11 @@ class Editable(unittest.TestCase):
             with self.subTest(plan):
                 self.assertIn(sentence, self.orrery(0, "guide", lab, "--figure", "break-it", "--plan", plan))
 
+    def test_an_ack_that_the_producer_ignores_is_drawn_as_late(self):
+        plan = "rules 0 1 1 0; isolate n1 at 101 for 300; crash n1 at 1069"
+        printed = self.orrery(1, "guide", "producer-acks", "--figure", "break-it", "--plan", plan)
+        self.assertEqual(re.findall(r"Broker 1 sends (late ack|ack \w)", printed), ["late ack", "ack B"])
+
     def test_the_check_catches_each_false_claim(self):
         for old, new, message in (
             ("from_ms: 470", "from_ms: 1100", "show_me does not solve the challenge stall"),

@@ -20,7 +20,7 @@ editable:
   in_order: true
   challenges:
     - name: constant
-      say: Find a fixed timeout that causes no false positive. Keep the crash after the last late heartbeat. How long does detecting the crash take then?
+      say: Find a fixed timeout that causes no false positive. The crash must stay after the last late heartbeat.
       when: [detected]
       unless: [false-positive, adaptive, avoided-fixed-fault]
       hint: Drag the timeout above the highest peak that comes before the crash.

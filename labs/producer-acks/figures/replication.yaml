@@ -12,7 +12,7 @@ beats:
       - {event: kafka.Watermark node=n1 offset=1, as: committed}
       - {event: producer.Confirmed, as: acknowledged}
     tell:
-      - {of: appended, at: produce, say: "The leader appends record A at offset 0. The dashed outline means that consumers cannot read A yet."}
+      - {of: appended, at: produce, say: "The leader appends record A to its log. The dashed outline means that consumers cannot read A yet."}
       - {of: copied, at: response, say: "Each follower has a Fetch request waiting at the leader, and receives A in the response."}
-      - {of: committed, at: watermark, say: "Both followers now ask for offset 1, which proves that they have A. **The [high watermark] advances, so A is committed.**"}
+      - {of: committed, at: watermark, say: "Both followers now ask for the next record, which proves that they have A. **The [high watermark] advances, so A is committed.**"}
       - {of: acknowledged, at: ack, say: "The leader's acknowledgment arrives, and the producer discards its copy."}

@@ -44,6 +44,7 @@ struct partition {
     size_t n_writes;
     struct broker brokers[FIGURE_LANES_MAX + 1];
     struct write *stored[LOG_MAX][LOG_MAX]; /* By leader epoch and offset. */
+    struct story_message *latest_ack;       /* The last one that has reached the producer. */
     uint32_t producer, leader, isr;
     int32_t leader_epoch, isr_epoch;
     double elected_at, shrunk_at; /* A lane has room for only a few notes at one moment. */
@@ -151,6 +152,11 @@ static void draw_producer(struct partition *p, double at)
         story_enter(p->run, p->producer, at, TONE_IDLE, "%s", "");
 }
 
+static void draw_ack(struct partition *p, struct story_message *m, const struct write *w)
+{
+    story_arrow(m, EDIT__ARROW__WEIGHT__MAJOR, TONE_DATA, story_text(p->run, "ack %s", w->value));
+}
+
 static void draw_produce(struct partition *p, struct story_message *m, struct kafka_exchange x)
 {
     const struct kafka_produce_request *request = x.request;
@@ -169,8 +175,7 @@ static void draw_produce(struct partition *p, struct story_message *m, struct ka
     if (!response)
         story_arrow(m, EDIT__ARROW__WEIGHT__MAJOR, w->tone, w->value);
     else if (!error)
-        story_arrow(m, EDIT__ARROW__WEIGHT__MAJOR, TONE_DATA,
-                    story_text(p->run, "ack %s", w->value));
+        draw_ack(p, m, w);
     else
         story_arrow(m, is_rejected ? EDIT__ARROW__WEIGHT__MAJOR : EDIT__ARROW__WEIGHT__MINOR,
                     TONE_VOTE, is_rejected ? "rejected" : "error");
@@ -421,6 +426,12 @@ static void follow_producer(struct partition *p, const struct story_event *e)
     const Producer__Chose *chose = STORY_AS(e, producer__chose);
     const Producer__Sent *sent = STORY_AS(e, producer__sent);
     const Producer__Confirmed *ack = STORY_AS(e, producer__confirmed);
+    if (e->received && e->received->arrow->tone == EDIT__TONE__DATA) {
+        /* The producer ignores the ack for a request that has timed out, so no Confirmed follows.
+         */
+        p->latest_ack = e->received;
+        story_arrow(e->received, EDIT__ARROW__WEIGHT__MINOR, TONE_VOTE, "late ack");
+    }
     if (chose && p->n_writes < PLAN_REQUESTS_MAX) {
         const char *value =
             story_text(p->run, "%.*s", (int)chose->value.len, (const char *)chose->value.data);
@@ -433,6 +444,8 @@ static void follow_producer(struct partition *p, const struct story_event *e)
         w->is_acknowledged = ack;
         w->is_discarded = ack || sent->acks == 0;
         w->discarded_at = e->at;
+        if (ack && p->latest_ack)
+            draw_ack(p, p->latest_ack, w);
     } else {
         return;
     }
