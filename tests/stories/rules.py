@@ -234,6 +234,7 @@ STORIES["heartbeat"] = Story(
     },
     requires={"for good|still suspects": is_outcast},
     planted={"what-if": {
+        "lose 2>1:Beat#8; lose 2>1:Beat#9": "Three heartbeats are lost.",
         "crash n2 at 500 for 800; crash n2 at 2200 for 900": "The monitor detects one of the crashes after 580 ms.",
         "crash n2 at 500 for 1000; isolate n2 at 1200": "The monitor detects the crash after 380 ms.",
         "isolate n2 at 100; crash n2 at 1500 for 50": "The monitor wrongly suspects the server for 820 ms. It still suspects the server."}})
