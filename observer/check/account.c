@@ -284,6 +284,9 @@ void account_add_step(struct account *a, uint64_t event, uint32_t lane, const ch
     s->nodes = must_alloc(1, sizeof *s->nodes);
     s->nodes[0] = lane;
     s->n_nodes = lane != 0;
+    /* A short report keeps the faults and the repairs longest. */
+    if (e.head.body == BODY(OPERATOR))
+        s->severity = ORRERY__INCIDENT_STEP__SEVERITY__MAJOR;
     account_set(&s->offset, "%.3f s", s->at_ns / 1e9);
     va_list args;
     va_start(args, format);

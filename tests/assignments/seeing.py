@@ -28,6 +28,8 @@ class Program(Case):
         for step in account["steps"]:
             self.assertIn(f"e{step['event']} {step['offset']} {step['sentence']}", " ".join(report.split()))
             self.assertNotIn("{", step["sentence"])
+            if step["sentence"].startswith("The test "):
+                self.assertEqual(step["severity"], "MAJOR", step)
         self.assertTrue(account["messages"])
         return report, account
 
@@ -136,7 +138,7 @@ class Sandbox(Program):
         self.start("raft-replication --nodes 3 -- ./node")
         leader = self.wait_for(r"(n\d) won the first election")[1]
         self.orrery(0, "ask leader write 4 7")
-        self.wait_for("answered the write request")
+        self.wait_for(r'(?s)answered the write request.* sent "append.* received "')  # Heartbeats have the same types.
         for request, error in [("SET x 1", "write [KEY VALUE]"), ("write 4", "wrong number"), ("read x", "an integer")]:
             self.assertIn(error, self.orrery(1, f"ask leader {request}"))
         self.orrery(0, "kill leader")
@@ -174,6 +176,15 @@ class Sandbox(Program):
         self.build("two-phase-commit")
         self.play("two-phase-commit -- ./node", "break n1 --at 'receive from=2' --then kill", "ask n1 transfer n2 n3 5")
         self.wait_for("n2 and n3 prepared transaction 1 but have not reported its outcome")
+
+    def test_a_failover_shows_the_programs_events_and_no_heartbeats(self):
+        self.copy("tests/programs/chain.py", "starters/python/orrery.py")
+        self.play("lin-kv --nodes 4 -- python3 chain.py", "break n3 --at 'receive update' --then kill", "ask n2 write 1 2")
+        report = self.wait_for("n2 acknowledged the request").string
+        request, crash = report.split("Crash at")
+        self.assertRegex(request, r'(?s)n2 sent "update" to n3 and n4.*n1 reported reconfigured: length = 2.*n2 received "ack" from n4')
+        self.assertRegex(crash, r"(?s)done: n3 was killed.*n1 reported reconfigured: length = 2.*n2 answered the write request that was in progress")
+        self.assertNotRegex(report, "beat|\"config|tick")
 
     def test_the_release_of_a_lock_is_mentioned(self):
         self.build("lamport-lock")

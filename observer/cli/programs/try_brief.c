@@ -7,6 +7,7 @@
 #include "cluster/wrap.h"
 #include "incident.pb-c.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,9 +16,6 @@
 enum { COLUMNS = 80, ROWS = 20 };
 enum { LABEL_COLUMNS = 9, STEP_COLUMNS = 18, QUOTED_BYTES_MAX = 2 * COLUMNS - 4 };
 enum { PARAGRAPHS_MAX = 48, LINES_MAX = 64, QUOTE_LINES_MIN = 5, STEPS_MIN = 3, FRAME_LINES = 2 };
-
-/* The sentence of every step that injects or repairs a fault begins like this. */
-static const char fault_opening[] = "The test ";
 
 /* A report that is too long loses the kinds of paragraphs in this order. FAULTS is shown only in
  * place of STEPS. */
@@ -28,6 +26,7 @@ struct paragraph {
     enum kind kind;
     struct bytes prose;
     struct bytes lines[LINES_MAX];
+    bool is_fault[LINES_MAX]; /* The line is a step that injects or repairs a fault. */
     size_t n_lines;
     size_t first, end; /* The range of the lines that are shown. */
     size_t anchor;     /* The line that matters most. */
@@ -102,6 +101,12 @@ static void split_into_paragraphs(struct brief *b, enum kind kind)
     }
 }
 
+/* In an account, the major steps are the commands that inject or repair faults. */
+static bool is_fault(const Orrery__IncidentStep *step)
+{
+    return step->severity == ORRERY__INCIDENT_STEP__SEVERITY__MAJOR;
+}
+
 static void collect(struct brief *b, const struct report *r, struct bytes source)
 {
     static const enum kind order[] = {CAUSE, CONSEQUENCE, WARNING, EXPLANATION,
@@ -122,12 +127,16 @@ static void collect(struct brief *b, const struct report *r, struct bytes source
                    i ? "" : "These steps led to the failure:\n", account->steps[i]->event,
                    account->steps[i]->offset, account->steps[i]->sentence);
     for (size_t i = 0; account && i < account->n_steps; i++)
-        if (line_starts_with(bytes_str(account->steps[i]->sentence), fault_opening))
-            buf_printf(&b->texts[FAULTS], "At %s, t%s\n", account->steps[i]->offset,
+        if (is_fault(account->steps[i]))
+            buf_printf(&b->texts[FAULTS], "At %s, %c%s\n", account->steps[i]->offset,
+                       tolower((unsigned char)account->steps[i]->sentence[0]),
                        account->steps[i]->sentence + 1);
     buf_append(&b->texts[SOURCE], source);
     for (size_t i = 0; i < sizeof order / sizeof *order; i++)
         split_into_paragraphs(b, order[i]);
+    for (struct paragraph *p = b->paragraphs; account && p < b->paragraphs + b->n; p++)
+        for (size_t i = 0; p->kind == STEPS && i < p->n_lines && i < account->n_steps; i++)
+            p->is_fault[i] = is_fault(account->steps[i]);
 }
 
 /* --- layout --- */
@@ -240,11 +249,12 @@ static void shorten(struct brief *b, enum kind kind, size_t lines_min)
 static bool remove_ordinary_step(struct paragraph *p)
 {
     size_t at = p->first;
-    while (at + 1 < p->end && line_contains(p->lines[at], fault_opening))
+    while (at + 1 < p->end && p->is_fault[at])
         at++;
     if (at + 1 == p->end)
         return false;
     memmove(&p->lines[p->first + 1], &p->lines[p->first], (at - p->first) * sizeof *p->lines);
+    p->is_fault[at] = true; /* The faults before the removed step have moved down by one line. */
     p->first++;
     return true;
 }
