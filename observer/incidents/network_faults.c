@@ -484,6 +484,16 @@ static bool repeats_usual_delay(const struct change *c, const Orrery__LinkFault 
            !f->has_jitter_ns && !f->has_duplicate && !f->has_reorder && !f->has_bandwidth;
 }
 
+/* A user who heals an intact network probably expects the stopped nodes to come back. */
+static const char *explain_needless_repair(const struct tracker *t, const struct incident *x)
+{
+    if (x->verb == VERB(HEAL) && (t->all & t->down))
+        return "No link needed a repair. To bring back a node that is down, use \"restart\".";
+    if (x->verb == VERB(HEAL) && (t->all & t->paused))
+        return "No link needed a repair. To bring back a node that is paused, use \"resume\".";
+    return "There was nothing to repair.";
+}
+
 void handle_network_command(struct tracker *t, const Orrery__Operator *o, const char *actor)
 {
     const Orrery__Command *command = o->command;
@@ -508,7 +518,7 @@ void handle_network_command(struct tracker *t, const Orrery__Operator *o, const 
                         (x->hidden || x->kind == KIND(FAULT) || c.delay_changed);
     if (!x->outages && !x->periods && !c.repaired && !c.eased && !resets_links)
         action_report_no_effect(x, x->kind == KIND(REPAIR)
-                                       ? "There was nothing to repair."
+                                       ? explain_needless_repair(t, x)
                                        : "No additional messages were affected.");
     else if (x->verb == VERB(LINK) && !command->link->cut && !c.reconnected)
         action_note_degradation(t, x);

@@ -27,6 +27,13 @@ struct preset_step {
     const char *command;
 };
 
+/* The sentences with which the terminal explains the protocol's terms. Each may be NULL. */
+struct preset_primer {
+    const char *traffic; /* Shown above the routine traffic, and above a request. */
+    const char *summary; /* Shown above the summary of a fault or a repair. */
+    const char *details; /* Shown above the whole incident. */
+};
+
 /* A sandbox's settings, startup commands and buttons. Each array ends at its first empty entry. */
 struct preset {
     uint32_t nodes; /* The number of nodes, or 0 for the protocol's default. */
@@ -50,6 +57,7 @@ struct preset {
     /* If client nodes generate the traffic, `traffic off` and `traffic on` run these commands. */
     const char *stop_clients, *start_clients;
     struct preset_action actions[PRESET_ACTIONS_MAX];
+    struct preset_primer primer;
 };
 
 struct preset_values {

@@ -514,6 +514,16 @@ static void confirm(const char *typed, const char *recorded, uint64_t duration_n
     buf_free(&line);
 }
 
+static bool is_any_node_down(const struct session *s)
+{
+    struct cluster *c = s->cluster;
+    struct cluster_node n;
+    for (uint32_t i = 1; i <= c->ops->nodes(c); i++)
+        if (c->ops->node(c, i, &n) && n.state > NODE_PAUSED && n.state != NODE_REMOVED)
+            return true;
+    return false;
+}
+
 enum giver { BY_SCRIPT, BY_ATTEMPT, BY_VIEWER };
 
 /* `note` is appended to the line of an automatic command. It is NULL for a user's command. */
@@ -555,6 +565,9 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
         complete(s, command, &sentence)) {
         if (has_message_types(command))
             snprintf(remark, sizeof remark, "%s", why);
+        if (command->verb_case == ORRERY__COMMAND__VERB_HEAL && is_any_node_down(s))
+            (void)snprintf(remark, sizeof remark,
+                           " (this repairs only links; 'restart' brings back a node that is down)");
         if (command->verb_case == ORRERY__COMMAND__VERB_POWER ||
             command->verb_case == ORRERY__COMMAND__VERB_HOLD) {
             buf_clear(&printed);

@@ -44,6 +44,7 @@ void view_lesson(struct view *v, const struct terminal_lesson *lesson)
         l->nodes = nodes_of(lesson);
         view_show_nodes(v, l->nodes);
     }
+    l->watchers = lesson->replay.watchers;
     l->is_walkthrough = lesson->is_walkthrough;
     l->drawn_length = lesson->drawn_length;
     l->has_replay = lesson->replay.n_captions > 0;

@@ -1,10 +1,13 @@
 /* The first screen of a running cluster. It shows the current incident as a sequence diagram, or
- * the routine traffic until there is an incident. A diagram that is too tall is abridged, and the
- * arrow keys scroll through all of it. */
+ * the routine traffic until there is an incident. It starts with the incident's summary, which is
+ * abridged if it is too tall. The arrow keys scroll through the whole incident. */
 #include "terminal/view.h"
 
 #include "base/must.h"
+#include "registry/preset.h"
+#include "registry/subject.h"
 #include "terminal/sequence.h"
+#include "terminal/summary.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -12,11 +15,14 @@
 #include <string.h>
 
 enum { TEXT_SIZE = 1000, TEXT_LINES_MAX = 30, EARLIER_MAX = 3 };
+enum { HEADING_LINES_MAX = 2, ROOMY_LINES = 20 };
 static const uint64_t example_shown_ns = 5000000000;
 
 struct page {
     struct sequence sequence;
-    char note[TEXT_SIZE]; /* The text below the diagram. */
+    struct summary summary;
+    bool has_summary, is_expanded; /* An expanded page shows the whole incident. */
+    char note[TEXT_SIZE];          /* The text below the diagram. */
     int note_lines;
     bool is_lesson;
     bool
@@ -242,8 +248,34 @@ static int draw_heading(const struct view *v, const struct sequence *s, struct c
     char text[TEXT_SIZE];
     if (s->incident)
         incident_heading(s->incident, text, sizeof text);
-    return canvas_wrap(c, 1, y, c->width - 2, c->height < 16 ? 1 : 2,
+    return canvas_wrap(c, 1, y, c->width - 2, c->height < 16 ? 1 : HEADING_LINES_MAX,
                        s->incident ? text : describe_traffic(&v->model, s), STYLE_INK | STYLE_BOLD);
+}
+
+/* Returns the explanation of the terms that the page uses, or NULL. */
+static const char *find_primer(const struct view *v, const struct page *p)
+{
+    const struct subject *subject = view_subject(v);
+    const Orrery__Incident *x = p->sequence.incident;
+    if (p->is_lesson || !subject || !subject->preset)
+        return NULL;
+    if (!x || x->kind == ORRERY__INCIDENT__KIND__REQUEST)
+        return subject->preset->primer.traffic;
+    return p->is_expanded ? subject->preset->primer.details : subject->preset->primer.summary;
+}
+
+/* The primer never takes lines from a diagram that would otherwise fit without scrolling. */
+static int draw_primer(const struct view *v, const struct page *p, struct canvas *c, int y,
+                       int lines)
+{
+    const char *text = find_primer(v, p);
+    const int height = text ? count_lines(p, text) + 1 : 0;
+    const int rest =
+        HEADING_LINES_MAX + sequence_draw_header(&p->sequence, NULL, 0, 0) + page_height(p);
+    if (!text || lines < (p->is_expanded ? ROOMY_LINES : height + rest))
+        return 0;
+    canvas_wrap(c, 1, y, c->width - 2, height, text, STYLE_INK);
+    return height;
 }
 
 /* --- drawing --- */
@@ -301,16 +333,27 @@ static const char *fit_page(struct overview *o, struct page *p)
 {
     const int hidden = page_height(p) - p->room;
     const uint32_t incident = p->sequence.incident ? p->sequence.incident->id : 0;
-    if (incident != o->incident || hidden <= 0)
+    if (incident != o->incident || (hidden <= 0 && !p->has_summary))
         o->scroll = 0;
     o->incident = incident;
     o->page_lines = p->room;
-    if (o->scroll == 0)
-        return (p->is_lesson ? abridge_step(p) : abridge(p)) ? "Press \u2193 for more" : "";
+    if (o->scroll == 0) {
+        const bool is_abridged = p->is_lesson ? abridge_step(p) : abridge(p);
+        return is_abridged || p->has_summary ? "Press \u2193 for more" : "";
+    }
     if (o->scroll <= hidden)
         return "Scroll with \u2191 \u2193";
-    o->scroll = hidden + 1;
-    return "Press \u2191 for more";
+    o->scroll = hidden > 0 ? hidden + 1 : 1;
+    return hidden > 0 ? "Press \u2191 for more" : "Press \u2191 for less";
+}
+
+/* The hint shares a line with the header, so it drops its first word if it would touch a name. */
+static void draw_hint(struct canvas *c, int y, const char *hint)
+{
+    const int end = c->width - 1, start = end - canvas_columns(hint);
+    if (*hint && (canvas_at(c, start - 1, y) || canvas_at(c, start, y)))
+        hint = strchr(hint, ' ') + 1;
+    canvas_text(c, end - canvas_columns(hint), y, c->width, hint, STYLE_BRASS | STYLE_REVERSE);
 }
 
 /* Returns the lab's label for the node, or NULL if it has none or shares it with another lane. */
@@ -382,6 +425,16 @@ static const Orrery__Incident *choose_example(struct view *v)
     return newest;
 }
 
+/* No sentence mentions a reply that came too late to matter. */
+static void remove_late_rows(struct sequence *s)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < s->n_rows; i++)
+        if (!s->rows[i].is_late)
+            s->rows[kept++] = s->rows[i];
+    s->n_rows = kept;
+}
+
 /* A cluster without routine traffic of its own is shown at work for one of its clients. */
 static void build_sandbox_sequence(struct view *v, struct page *p, size_t lanes)
 {
@@ -393,7 +446,14 @@ static void build_sandbox_sequence(struct view *v, struct page *p, size_t lanes)
             (type->style.flags & SHOWN_ROUTINE) && traffic_senders(type, v->model.now_ns);
     const Orrery__Incident *example = focus || has_routine ? NULL : choose_example(v);
     p->is_example = example != NULL;
-    sequence_build(&p->sequence, &v->model, v->incidents, example ? example : focus, lanes);
+    p->has_summary = focus && summary_init(&p->summary, focus);
+    p->is_expanded = focus && v->overview.scroll > 0 && focus->id == v->overview.incident;
+    if (p->has_summary && !p->is_expanded) {
+        sequence_build(&p->sequence, &v->model, v->incidents, &p->summary.incident, lanes);
+        remove_late_rows(&p->sequence);
+    } else {
+        sequence_build(&p->sequence, &v->model, v->incidents, example ? example : focus, lanes);
+    }
 }
 
 void overview_draw(struct view *v, struct canvas *c, int y, int lines)
@@ -405,7 +465,7 @@ void overview_draw(struct view *v, struct canvas *c, int y, int lines)
     if (v->lesson.has_replay)
         *s = v->lesson.diagram->sequence;
     else if (v->lesson.is_walkthrough)
-        step_diagram_build_traffic(v->lesson.diagram, &v->model, s,
+        step_diagram_build_traffic(v->lesson.diagram, &v->model, v->lesson.watchers, s,
                                    sequence_lanes_that_fit(c->width));
     else if (p->is_lesson)
         sequence_build(s, &v->model, v->incidents, NULL, sequence_lanes_that_fit(c->width));
@@ -414,14 +474,15 @@ void overview_draw(struct view *v, struct canvas *c, int y, int lines)
     if (p->is_lesson)
         name_lanes(v, s);
     sequence_place_lanes(s, c->width);
+    write_note(v, p);
+    measure_sentences(p);
+    y += draw_primer(v, p, c, y, lines);
     y += v->lesson.has_replay ? 0 : draw_heading(v, s, c, y);
     y += p->is_lesson || (s->incident && !p->is_example) ? 0 : draw_latest_message(&v->model, c, y);
     y += sequence_draw_header(s, c, y, v->chosen);
     p->room = end - y;
     if (p->room > 0) {
         struct canvas whole;
-        write_note(v, p);
-        measure_sentences(p);
         const char *hint = fit_page(&v->overview, p);
         const int top = v->overview.scroll ? v->overview.scroll - 1 : 0;
         canvas_init(&whole, c->width, top + p->room, c->ascii);
@@ -429,8 +490,7 @@ void overview_draw(struct view *v, struct canvas *c, int y, int lines)
         memcpy(c->cells + (ptrdiff_t)y * c->width, whole.cells + (ptrdiff_t)top * c->width,
                (size_t)p->room * (size_t)c->width * sizeof *c->cells);
         canvas_free(&whole);
-        canvas_text(c, c->width - 1 - canvas_columns(hint), y - 1, c->width, hint,
-                    STYLE_BRASS | STYLE_REVERSE);
+        draw_hint(c, y - 1, hint);
     }
     free(p);
 }

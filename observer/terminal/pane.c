@@ -53,15 +53,26 @@ static void put_size(uint64_t bytes, struct buf *into)
         buf_printf(into, "%.1f MB", (double)bytes / 1e6);
 }
 
-/* A lab's step may show only some of its nodes. */
+static bool is_in_step(const struct view *v, uint32_t node)
+{
+    const struct sequence *s =
+        v->lesson.has_replay && view_shows_overview(v) ? &v->lesson.diagram->sequence : NULL;
+    return s && !s->hidden_lanes ? sequence_find_lane(s, node) < s->n_lanes
+                                 : lane_is_shown(v->model.shown, node);
+}
+
+/* If a lab's step shows only some of its nodes, only those are counted. */
 static void put_alive(const struct view *v, struct buf *into)
 {
-    uint32_t shown = 0;
-    for (uint32_t node = 1; node <= v->status.nodes; node++)
-        shown += lane_is_shown(v->model.shown, node);
-    buf_printf(into, DOT "%u of %u alive", v->status.alive, v->status.nodes);
-    if (shown < v->status.nodes)
-        buf_printf(into, ", %u shown", shown);
+    uint32_t shown = 0, alive = 0;
+    for (uint32_t node = 1; node <= v->status.nodes; node++) {
+        if (!is_in_step(v, node))
+            continue;
+        shown++;
+        alive += node < v->model.lanes.n && v->model.lanes.lanes[node].state != PROCESS_OVER;
+    }
+    buf_printf(into, DOT "%u of %u alive", shown < v->status.nodes ? alive : v->status.alive,
+               shown);
 }
 
 void pane_status(const struct view *v, struct canvas *c, int y)
@@ -136,12 +147,17 @@ void pane_rule(const struct view *v, struct canvas *c, int y)
         canvas_text(c, at, y, c->width - at, text, STYLE_FAINT);
 }
 
-void pane_suggest_command(const struct view *v, struct buf *into)
+const struct subject *view_subject(const struct view *v)
 {
     const char *all = v->status.protocol ? v->status.protocol : ""; /* "twopc+teller" */
     char protocol[64];
     snprintf(protocol, sizeof protocol, "%.*s", (int)strcspn(all, "+"), all);
-    const struct subject *of = subject_find(protocol);
+    return subject_find(protocol);
+}
+
+void pane_suggest_command(const struct view *v, struct buf *into)
+{
+    const struct subject *of = view_subject(v);
     if (v->model.lanes.n > 1 && !v->options.recording && v->options.act)
         buf_printf(into, "%s Press : to type a command.",
                    of && of->first_step ? of->first_step : "Try 'kill n1', and then 'restart n1'.");
@@ -351,17 +367,29 @@ void pane_keys(const struct view *v, struct canvas *c, int y)
     canvas_text(c, 1, y, c->width - 2, text, STYLE_FAINT);
 }
 
-static const char *const help[] = {
+static const char *const common_keys[] = {
     "Keys",
     "  1-9, left, right  select a node, then: k kill  p pause  r restart  x cut off",
     "  h  heal the network    :  type a command, such as  link n1 n2 --loss 10%",
     "  t  switch between the sequence diagram and the timeline of events",
+    NULL,
+};
+
+static const char *const overview_keys[] = {
+    "  down, up  show more or less of the sequence diagram    q  quit",
+    NULL,
+};
+
+static const char *const timeline_keys[] = {
     "Keys in the timeline",
     "  up, down, PgUp, PgDn, Home  select a row    End, L  go live    space  freeze",
-    "  c  mark causes (\xe2\x96\xb4) and effects (\xe2\x96\xbe)    Enter  expand a row or go to "
-    "its cause",
+    "  c  mark causes (\u25b4) and effects (\u25be)    Enter  expand a row or go to its cause",
     "  /  search for text or an event    n, N  next match    Esc  back    q  quit",
     "  + \xe2\x88\x92  show more or less detail, from key events only up to every event",
+    NULL,
+};
+
+static const char *const common_symbols[] = {
     "Symbols in the sequence diagram",
     "  \u25cf\u2500\u25cf\u2500\u25b6  each \u25cf sent a message         "
     "\u25c0\u2500\u25c0\u2500\u25cf  each \u25c0 received the message",
@@ -370,23 +398,37 @@ static const char *const help[] = {
     "  \u2503  a partition    \u2500\u2573  stopped by it    \u2500\u2715  lost, or sent to a dead "
     "node",
     "  \u25c6  what the label says happened here    \u2591  node is down    \u2506  node is paused",
+    NULL,
+};
+
+static const char *const timeline_symbols[] = {
     "More symbols in the timeline",
     "  \u21914\u219316  sent 4 messages, received 16   \u27154  4 messages to this node were lost",
     "  \u25cf\u2504\u2717  your command and its target      \u2248  events are missing",
     "  \u25d0  started    \u2717  killed    \u2016  paused    \u25b6  resumed",
     "  ?phi  the phi detector suspects a node, but another detector decides",
     "  !n2  suspects n2    \xe2\x80\xa0n2  declares n2 dead    \xe2\x9c\x93n2  trusts n2 again",
+    NULL,
 };
+
+/* Returns the line below the section. */
+static int draw_help_section(struct canvas *c, int y, const char *const *lines)
+{
+    for (; *lines && y < c->height - 2; lines++) {
+        const bool title = **lines != ' ';
+        y += wrap(c, title ? 1 : 3, y, 2, title ? *lines : *lines + 2,
+                  title ? STYLE_BRASS | STYLE_BOLD : STYLE_INK);
+    }
+    return y;
+}
 
 void pane_help(const struct view *v, struct canvas *c)
 {
-    int y = 1;
-    for (size_t i = 0; i < sizeof help / sizeof help[0] && y < c->height - 2; i++) {
-        bool title = help[i][0] && help[i][0] != ' ';
-        const char *text = title ? help[i] : help[i] + (help[i][0] ? 2 : 0);
-        int used = wrap(c, title ? 1 : 3, y, 2, text, title ? STYLE_BRASS | STYLE_BOLD : STYLE_INK);
-        y += used ? used : 1;
-    }
+    int y = draw_help_section(c, 1, common_keys);
+    y = draw_help_section(c, y, view_shows_overview(v) ? overview_keys : timeline_keys);
+    y = draw_help_section(c, y, common_symbols);
+    if (!view_shows_overview(v))
+        (void)draw_help_section(c, y, timeline_symbols);
     canvas_text(c, 1, c->height - 1, c->width - 2,
                 v->options.owner
                     ? "Press any key to go back. Then q ends the run and all of its processes."

@@ -248,6 +248,10 @@ static const Orrery__IncidentMessage *find_request(const Orrery__Incident *x, si
         return NULL;
     for (size_t i = index; i-- > 0;) {
         const Orrery__IncidentMessage *request = x->messages[i];
+        /* A late reply may follow the messages of the next step, which it does not answer. */
+        if (m->step && request->step > m->step && request->emphasis != EMPHASIS(FAINT) &&
+            m->emphasis != EMPHASIS(FAINT))
+            continue;
         if (request->from == m->to && request->to == m->from && !is_client(m->to) &&
             request->fate == FATE(DELIVERED) && request->receive_event < m->send_event &&
             isupper((uint8_t)*request->label))
@@ -427,6 +431,11 @@ static void add_incident(struct sequence *s)
             add_marks(s, number);
 }
 
+bool sequence_shows_heartbeat(node_set watchers, uint32_t from, uint32_t to)
+{
+    return !watchers || (set_has(watchers, to) && !set_has(watchers, from));
+}
+
 static void add_traffic(struct sequence *s, const struct model *m, const struct traffic_type *type)
 {
     struct sequence_row row = {
@@ -438,7 +447,9 @@ static void add_traffic(struct sequence *s, const struct model *m, const struct 
             continue;
         FOR_NODES (receiver, traffic_receivers(type, sender, m->now_ns)) {
             const size_t to = sequence_find_lane(s, receiver);
-            if (to < s->n_lanes && m->lanes.lanes[receiver].state == PROCESS_RUNS)
+            if (to < s->n_lanes && m->lanes.lanes[receiver].state == PROCESS_RUNS &&
+                (type->style.category != CATEGORY_BEAT ||
+                 sequence_shows_heartbeat(s->watchers, sender, receiver)))
                 sequence_add_arrow(s, row, from, to,
                                    sequence_separated(s, from, to, INFINITY, INFINITY)
                                        ? END_BLOCKED

@@ -54,6 +54,7 @@ struct sequence {
     struct sequence_lane lanes[SEQUENCE_LANES_MAX];
     size_t n_lanes;
     node_set bystanders; /* Nodes on neither side of the partitions, such as built-in clients. */
+    node_set watchers;   /* As in struct terminal_replay. */
     size_t hidden_lanes; /* Those for which the window is too narrow. */
     struct sequence_row rows[SEQUENCE_ROWS_MAX];
     size_t n_rows;
@@ -68,6 +69,8 @@ void sequence_build(struct sequence *s, const struct model *m, const Orrery__Inc
                     const Orrery__Incident *incident, size_t lanes_max);
 /* Chooses the lanes and rows of a diagram whose incidents and bystanders are already set. */
 void sequence_fill(struct sequence *s, const struct model *m, size_t lanes_max);
+/* Returns whether a heartbeat between these nodes is drawn. */
+bool sequence_shows_heartbeat(node_set watchers, uint32_t from, uint32_t to);
 /* Returns the index of the node's lane, or n_lanes if it has none. */
 size_t sequence_find_lane(const struct sequence *s, uint32_t node);
 /* Clients and bystanders come first. The others follow by number, except that each side of a

@@ -310,6 +310,8 @@ static bool is_background(const struct builder *b, const struct arrow *a)
     bool subject_sends = false, subject_receives = false;
     if (!is_heartbeat(a))
         return false;
+    if (b->replay->watchers)
+        return !sequence_shows_heartbeat(b->replay->watchers, a->from, a->to) || is_too_late(b, a);
     for (const struct arrow *other = b->arrows; other < b->arrows + b->n_arrows; other++) {
         if (other->caption == a->caption && !is_heartbeat(other) && other->to != a->from)
             return true;
@@ -571,11 +573,12 @@ void step_diagram_update(struct step_diagram *d, const struct model *m,
     free(b);
 }
 
-void step_diagram_build_traffic(struct step_diagram *d, const struct model *m, struct sequence *s,
-                                size_t lanes_max)
+void step_diagram_build_traffic(struct step_diagram *d, const struct model *m, node_set watchers,
+                                struct sequence *s, size_t lanes_max)
 {
     read_new_events(d, m);
-    *s = (struct sequence){.all = &d->all, .bystanders = d->side ? ~d->divided : 0};
+    *s = (struct sequence){
+        .all = &d->all, .bystanders = d->side ? ~d->divided : 0, .watchers = watchers};
     sequence_fill(s, m, lanes_max);
     for (size_t i = 0; i < s->n_lanes; i++) {
         const uint32_t node = s->lanes[i].node;

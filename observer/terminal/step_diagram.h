@@ -27,7 +27,7 @@ void step_diagram_update(struct step_diagram *d, const struct model *m,
                          const struct terminal_replay *replay, size_t lanes_max);
 /* Builds `s`, the routine traffic of a step that has no replay, with the lab's partition and terms.
  * It borrows from `d`. */
-void step_diagram_build_traffic(struct step_diagram *d, const struct model *m, struct sequence *s,
-                                size_t lanes_max);
+void step_diagram_build_traffic(struct step_diagram *d, const struct model *m, node_set watchers,
+                                struct sequence *s, size_t lanes_max);
 
 #endif

@@ -65,6 +65,7 @@ struct terminal_replay {
     size_t n_captions; /* 0 if there is no replay. */
     double from_ns, to_ns;
     node_set pictured; /* The nodes that the step asks the page's picture to show, if any. */
+    node_set watchers; /* If not empty, only the other nodes' heartbeats to these are drawn. */
 };
 
 /* The current step of a lab, or the state of a task. No string is NULL, and all are copied. */

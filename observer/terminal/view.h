@@ -6,6 +6,8 @@
 #include "terminal/layout.h"
 #include "terminal/step_diagram.h"
 
+struct subject;
+
 enum view_key { /* Other keys are their character. */
                 VIEW_UP = 0x110000,
                 VIEW_DOWN,
@@ -28,7 +30,7 @@ struct lesson {
     char *title, *text, *prompt; /* All NULL outside a lab. */
     bool continues;
     const char *answer_keys;
-    node_set nodes;
+    node_set nodes, watchers;
     bool is_walkthrough, has_replay;
     struct step_diagram *diagram; /* NULL before the first replay. */
     size_t drawn_length;          /* As in struct terminal_lesson. */
@@ -40,7 +42,7 @@ struct lesson {
 
 struct overview {
     uint32_t incident; /* The incident that was last drawn, or 0. */
-    int scroll;        /* 0 shows the abridged diagram, and n shows the full one from line n on. */
+    int scroll;        /* 0 shows the summary, and n shows the whole diagram from line n on. */
     int page_lines;
     uint32_t example; /* The built-in client's request that is shown until the user acts, or 0. */
     uint64_t example_ns; /* When that request was chosen. */
@@ -94,6 +96,7 @@ void view_live(struct view *v);
 void view_show_nodes(struct view *v, node_set nodes); /* Leaves the others out of the diagram. */
 
 /* pane.c: the parts around the diagram. */
+const struct subject *view_subject(const struct view *v); /* Returns NULL if it is unknown. */
 void pane_status(const struct view *v, struct canvas *c, int y);
 void pane_rule(const struct view *v, struct canvas *c, int y);
 void pane_suggest_command(const struct view *v, struct buf *into); /* May append nothing. */

@@ -280,6 +280,24 @@ static void a_step_shows_only_its_own_nodes(void **state)
     get_up(&d);
 }
 
+static void the_heartbeat_walkthrough_starts_with_one_monitor(void **state)
+{
+    struct desk d;
+    (void)state;
+    if (!sit_down(&d, "run heartbeat --terminal --sim --seed 1 --pace 10"))
+        skip();
+    wait_for(&d, "4 of 4 alive(.*\n)+.*1/6 (.*\n)+ Press Enter to continue");
+    tmux(&d, "send-keys Enter");
+    wait_for(&d, "2/6 (.*\n)+ Press Enter to continue");
+    tmux(&d, "send-keys Enter");
+    wait_for(&d, "3 of 4 alive(.*\n)+.*  Heartbeat\n(.*\n)+.*type its letter");
+    assert_true(shows(&d, "^ +the monitor +server A +server B +server C *$"));
+    assert_false(shows(&d, "\u25b6.*  Heartbeat")); /* Every arrow points left, at the monitor. */
+    tmux(&d, "send-keys q");
+    wait_for(&d, "ended with 0");
+    get_up(&d);
+}
+
 static void a_question_accepts_what_it_shows(void **state)
 {
     static const char *const answers[] = {"send-keys b Enter", "send-keys :B Enter",
@@ -311,6 +329,7 @@ int main(void)
         cmocka_unit_test(a_step_draws_its_messages_below_its_captions),
         cmocka_unit_test(a_step_draws_its_partition_and_the_terms_of_two_leaders),
         cmocka_unit_test(a_step_shows_only_its_own_nodes),
+        cmocka_unit_test(the_heartbeat_walkthrough_starts_with_one_monitor),
         cmocka_unit_test(a_question_accepts_what_it_shows),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

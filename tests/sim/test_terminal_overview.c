@@ -2,6 +2,7 @@
 #include "sim/narrated_sandbox.h"
 
 #include "lab.h"
+#include "terminal/summary.h"
 
 enum { SENDER = 0x25cf, WALL = 0x2503, WALL_HIT = 0x2573, HEAD_RIGHT = 0x25b6, HEAD_LEFT = 0x25c0 };
 
@@ -84,6 +85,13 @@ static const Orrery__IncidentStep *find_votes(const Orrery__Incident *x, uint32_
     abort();
 }
 
+/* Returns the incident as the first screen shows it. */
+static const Orrery__Incident *summarize(struct summary *summary, const struct scene *s)
+{
+    const Orrery__Incident *whole = focus_of(s->view.incidents);
+    return summary_init(summary, whole) ? &summary->incident : whole;
+}
+
 static void expect_votes(const struct canvas *c, const Orrery__Incident *x, uint32_t nodes)
 {
     uint32_t number = 0, voters = 0;
@@ -114,14 +122,80 @@ static void an_election_shows_who_voted_for_whom(void **state)
         assert_true(act(&s, "partition leader followers"));
         run(&s, 5000);
         draw(&s, &c, 80, 24);
-        expect_votes(&c, focus_of(s.view.incidents), sizes[i]);
+        struct summary summary;
+        expect_votes(&c, summarize(&summary, &s), sizes[i]);
         assert_true(expect_line(&c, "pre-candidate") < expect_line(&c, "1. You isolated"));
         assert_true(expect_line(&c, "follower") < expect_line(&c, "1. You isolated"));
         expect_line(&c, "\u2573");
+        view_key(&s.view, VIEW_DOWN);
         draw(&s, &c, 120, 50);
         assert_true(expect_line(&c, "PreVote: yes") < expect_line(&c, "RequestVote"));
         finish(&s, &c);
     }
+}
+
+static int count_lines(const struct canvas *c, const char *text)
+{
+    int n = 0;
+    for (int y = 0; y < c->height; y++)
+        n += find_column(c, y, text) >= 0;
+    return n;
+}
+
+static void the_first_kill_shows_two_rows_of_arrows_and_explains_its_terms(void **state)
+{
+    (void)state;
+    for (uint64_t seed = 1; seed <= 12; seed++) {
+        struct scene s;
+        struct canvas c = {0};
+        start(&s, "raft", 5, seed);
+        view_status(&s.view, &(struct terminal_status){.protocol = "raft", .pace = 1});
+        assert_true(act(&s, "kill leader"));
+        run(&s, 2000);
+        for (int height = 24; height <= 60; height += 36) {
+            draw(&s, &c, 80, height);
+            assert_true(expect_line(&c, "a numbered period") < expect_line(&c, "1. You killed"));
+            assert_int_equal(count_lines(&c, "\u25cf"), 2);
+            assert_int_equal(count_lines(&c, "  RequestVote"), 2);
+            assert_int_equal(count_lines(&c, "pre-vote"), 0);
+            expect_line(&c, "Press \u2193 for more");
+        }
+        view_key(&s.view, VIEW_DOWN);
+        draw(&s, &c, 80, 60);
+        assert_true(expect_line(&c, "a pre-vote to test") < expect_line(&c, "PreVote"));
+        expect_line(&c, "Press \u2191 for less");
+        view_key(&s.view, VIEW_UP);
+        draw(&s, &c, 80, 60);
+        assert_int_equal(count_lines(&c, "\u25cf"), 2);
+        view_key(&s.view, '?');
+        draw(&s, &c, 80, 24);
+        expect_line(&c, "Symbols in the sequence diagram");
+        assert_int_equal(count_lines(&c, "in the timeline"), 0);
+        finish(&s, &c);
+    }
+}
+
+static void healing_says_what_brings_a_node_back(void **state)
+{
+    static const char *const cases[][2] = {{"heal", "There was nothing to repair."},
+                                           {"pause n4", "is paused, use \"resume\"."},
+                                           {"kill n1,n2", "is down, use \"restart\"."}};
+    struct scene s;
+    struct canvas c = {0};
+    (void)state;
+    start(&s, "raft", 5, 1);
+    for (size_t i = 0; i < 3; i++) {
+        char answer[200];
+        uint64_t seq = 0;
+        assert_true(act(&s, cases[i][0]));
+        run(&s, 500);
+        assert_int_equal(session_act(s.session, "heal", NULL, &seq, answer, sizeof answer), 0);
+        assert_int_equal(strstr(answer, "'restart' brings back") != NULL, i == 2);
+        run(&s, 100);
+        draw(&s, &c, 200, 24);
+        expect_line(&c, cases[i][1]);
+    }
+    finish(&s, &c);
 }
 
 /* Checks that each reply names its request, and that a reply which names a candidate points at it.
@@ -133,6 +207,7 @@ static int expect_labeled_replies(const struct canvas *c, const Orrery__Incident
     const uint32_t winner = find_votes(x, &victory)->nodes[0];
     for (int y = 0; y < c->height; y++) {
         assert_true(find_column(c, y, "  yes") < 0 && find_column(c, y, "  no") < 0);
+        assert_true(find_column(c, y, "AppendEntries: ") < 0);
         for (uint32_t node = 1; node <= 5; node++) {
             const bool is_late = node == winner && find_column(c, y, ", after step") >= 0;
             if (!is_late && find_column(c, y, PHRASE(": yes to n%u", node)) < 0 &&
@@ -162,10 +237,12 @@ static void a_contested_election_says_whom_each_reply_answers(void **state)
         run(&s, 500);
         assert_true(act(&s, "kill leader"));
         run(&s, 4000);
-        for (int height = 24; height <= 60; height += 36) {
-            draw(&s, &c, 80, height);
-            named += expect_labeled_replies(&c, focus_of(s.view.incidents));
-        }
+        struct summary summary;
+        draw(&s, &c, 80, 24);
+        named += expect_labeled_replies(&c, summarize(&summary, &s));
+        view_key(&s.view, VIEW_DOWN);
+        draw(&s, &c, 80, 60);
+        named += expect_labeled_replies(&c, focus_of(s.view.incidents));
         finish(&s, &c);
     }
     assert_true(named > 0);
@@ -191,7 +268,8 @@ static void expect_incident(const struct canvas *c, const Orrery__Incident *x, c
         root_y = x->steps[i]->event == x->event ? y : root_y;
     }
     assert_true(!x->n_messages || find_line(c, "\u25cf") > 0);
-    assert_int_equal(find_line(c, "\u2191"), -1); /* No counters are shown. */
+    /* No counters are shown. */
+    assert_int_equal(count_lines(c, "\u2191"), count_lines(c, "Press \u2191 for less"));
     if (strncmp(fault, "partition", 9) == 0) {
         expect_partition(c, root_y);
         return;
@@ -213,8 +291,10 @@ static void every_protocol_shows_its_faults(void **state)
         start(&s, protocols[i / 3], 5, i + 1);
         assert_true(act(&s, faults[i % 3]));
         run(&s, 4000);
+        struct summary summary;
         draw(&s, &c, 80, 24);
-        expect_incident(&c, focus_of(s.view.incidents), faults[i % 3]);
+        expect_incident(&c, summarize(&summary, &s), faults[i % 3]);
+        view_key(&s.view, VIEW_DOWN);
         draw(&s, &c, 140, 60);
         expect_incident(&c, focus_of(s.view.incidents), faults[i % 3]);
         finish(&s, &c);
@@ -287,6 +367,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_election_shows_who_voted_for_whom),
+        cmocka_unit_test(the_first_kill_shows_two_rows_of_arrows_and_explains_its_terms),
+        cmocka_unit_test(healing_says_what_brings_a_node_back),
         cmocka_unit_test(a_contested_election_says_whom_each_reply_answers),
         cmocka_unit_test(every_protocol_shows_its_faults),
         cmocka_unit_test(a_small_window_scrolls_through_the_whole_incident),

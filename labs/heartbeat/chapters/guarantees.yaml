@@ -58,6 +58,7 @@ beats:
     within_ms: 15000
 
   - title: Would a longer timeout help?
+    nodes: n1-n3
     show: [n2, n3, silence, belief]
     do: [heal, set all timeout-ms=2000]
     until:
@@ -77,6 +78,7 @@ beats:
     shot: {from: congested, to: flowing, pace: 0.6}
 
   - title: Learning from a mistake
+    nodes: n1,n4
     show: [n4, silence, belief, tolerated]
     do: set n1 timeout-ms=4000
     until:

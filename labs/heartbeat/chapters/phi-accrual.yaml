@@ -35,6 +35,7 @@ ending:
 
 beats:
   - title: One timeout does not fit every link
+    nodes: n1-n3
     watch: The monitor is measuring the gaps between heartbeats.
     show: [n2, n3, gaps]
     do: link n3 n1 --jitter 60ms --delay 150ms --one-way
@@ -52,6 +53,7 @@ beats:
     shot: {from: learned, to: counted, pace: 0.2}
 
   - title: How unusual is this silence?
+    nodes: n1-n3
     show: [n2, n3, gaps, curve]
     until:
       - {event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true, after: counted, as: late}
@@ -64,6 +66,7 @@ beats:
     shot: {pace: 0.05}
 
   - title: Two crashes at once
+    nodes: n1-n3
     show: [n2, n3, gaps, curve, score, threshold]
     until:
       - {event: heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true, after: learned, count: 3}
@@ -71,6 +74,7 @@ beats:
     within_ms: 60000
 
   - title: Compared with a fixed timeout
+    nodes: n1,n3
     show: [n3, both-detectors, silence, belief, false-positives]
     readings:
       - {as: fixed, measure: count event='heartbeat.Opinion node=n1 peer=3 detector=fixed suspected=true', from: learned, to: sampled}

@@ -598,14 +598,27 @@ static node_set find_pictured_nodes(const Orrery__Beat *beat)
     return nodes;
 }
 
+/* If a step lists more nodes than it pictures, the picture is the view from the other ones. The
+ * summary keeps the last step's point of view, and otherwise shows all nodes. */
+static void choose_nodes(struct lab_pane *pane, const Orrery__Lab *lab, const Orrery__LabState *s)
+{
+    const bool is_summary = s->phase == ORRERY__BEAT_PHASE__BEAT_ENDED;
+    const Orrery__Beat *beat = lab_beat(lab, (is_summary ? lab->n_beats : s->beat) - 1);
+    struct terminal_replay *replay = &pane->lesson.replay;
+    (void)node_list_parse(beat->nodes, &pane->nodes);
+    replay->pictured = find_pictured_nodes(beat);
+    if (replay->pictured)
+        replay->watchers = set_of(pane->nodes.nodes, pane->nodes.n) & ~replay->pictured;
+    pane->lesson.nodes = pane->nodes.nodes;
+    pane->lesson.n_nodes = is_summary && !replay->watchers ? 0 : pane->nodes.n;
+}
+
 void lab_pane_init(struct lab_pane *pane, const Orrery__Lab *lab, const Orrery__LabState *s)
 {
     struct lab_printer t = {.lab = lab, .pane = pane};
     *pane = (struct lab_pane){.lesson.is_walkthrough = !s->task && !s->sandbox};
-    if (pane->lesson.is_walkthrough && s->beat && s->phase != ORRERY__BEAT_PHASE__BEAT_ENDED) {
-        (void)node_list_parse(lab_beat(lab, s->beat - 1)->nodes, &pane->nodes);
-        pane->lesson.replay.pictured = find_pictured_nodes(lab_beat(lab, s->beat - 1));
-    }
+    if (pane->lesson.is_walkthrough && s->beat)
+        choose_nodes(pane, lab, s);
     if (pane->lesson.is_walkthrough && has_ambiguous_labels(&t))
         lab_printer_print_roles(&t);
     pane->lesson.drawn_length = pane->text.len;
@@ -634,8 +647,6 @@ void lab_pane_init(struct lab_pane *pane, const Orrery__Lab *lab, const Orrery__
     pane->lesson.title = (const char *)pane->title.base;
     pane->lesson.text = (const char *)pane->text.base;
     pane->lesson.prompt = (const char *)pane->prompt.base;
-    pane->lesson.nodes = pane->nodes.nodes;
-    pane->lesson.n_nodes = pane->nodes.n;
 }
 
 void lab_pane_free(struct lab_pane *pane)

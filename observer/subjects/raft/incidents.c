@@ -17,10 +17,21 @@ static bool is_outdated_vote(const Raft__Vote *vote, uint64_t term)
     return !vote->pre && vote->refusal != RAFT__REFUSAL__LEADER_KNOWN && vote->term < term;
 }
 
+/* No sentence mentions a pre-vote that has led to an election, or a vote that a rival has got. */
+static bool is_side_issue(const Raft__Message *m, uint64_t term)
+{
+    if (m->kind_case == RAFT__MESSAGE__KIND_REQUEST_VOTE)
+        return m->request_vote->pre && term;
+    return m->kind_case == RAFT__MESSAGE__KIND_VOTE &&
+           ((m->vote->pre && term) || m->vote->refusal == RAFT__REFUSAL__VOTED);
+}
+
 /* Draws a RequestVote or Vote message, unless it belongs to an earlier campaign. */
 static void draw_vote_message(struct tracker *t, struct incident *x, uint64_t event,
                               const Raft__Message *m, uint64_t term, struct arrow_style style)
 {
+    if (is_side_issue(m, term))
+        style.emphasis = EMPHASIS(FAINT);
     if (m->kind_case == RAFT__MESSAGE__KIND_REQUEST_VOTE) {
         style.label = m->request_vote->pre ? "PreVote" : "RequestVote";
     } else if (m->kind_case == RAFT__MESSAGE__KIND_VOTE && !is_outdated_vote(m->vote, term)) {
@@ -258,18 +269,20 @@ static void on_candidacy(struct tracker *t, const void *trace)
 }
 
 /* A candidate sends its requests only once its own vote is on its disk, and may resend them. The
- * step's `total` counts the pre-vote requests. */
+ * election replaces the sentence about the pre-vote, which begins at the offset `total`. */
 static void describe_vote_request(struct incident_step *s, const Raft__RequestVote *m,
                                   uint64_t term)
 {
     if (s->count > 1 || s->term || term != (m->pre ? 0 : m->term))
         return;
     s->term = term;
+    s->total = s->total ? s->total : strlen(s->sentence);
+    s->sentence[s->total] = 0;
     if (term)
-        step_append(s, "%s asked for votes in term %" PRIu64 ".",
-                    s->total ? "Once that had succeeded, it" : "It", term);
-    else if (s->total++ == 0)
-        step_append(s, "It started a pre-vote.");
+        step_append(s, "It asked for votes in term %" PRIu64 ".", term);
+    else
+        step_append(s, "It became a pre-candidate and started a pre-vote, which tests whether it "
+                       "could win an election.");
 }
 
 static void on_ballot(struct tracker *t, const void *trace)

@@ -18,4 +18,12 @@ const struct preset raft_preset = {
                 {ACTION_NODE_MENU, "Send a write here", "", "ask {node} SET x {n}"},
                 {ACTION_NODE_MENU, "Send a read here", "", "ask {node} GET x"},
                 {ACTION_NODE_MENU, "Start an election", "follower", "do {node} campaign"}},
+    .primer = {.traffic = "The leader sends each write to its followers in an AppendEntries "
+                          "message, and commits the write once a majority has stored it. It also "
+                          "sends heartbeats, which show that it is alive.",
+               .summary = "A follower waits a limited time for the leader's next heartbeat. When "
+                          "this election timeout runs out, it starts an election. Each election "
+                          "begins a new term, which is a numbered period with at most one leader.",
+               .details = "Before an election, a node may hold a pre-vote to test whether it could "
+                          "win. A new leader announces itself with an AppendEntries message."},
 };

@@ -61,11 +61,18 @@ def process_changed(s, nodes, did):
         assert any(nodes <= set(e.command[VERBS[did]].nodes) for e in s.so_far("operator") if VERBS[did] in e.command)
 
 
-@rules.past("Nothing changed", "There was nothing to repair", "No additional messages were affected", "(It was|They were) not (paused|running)")
+@rules.past("Nothing changed", "There was nothing to repair", "No link needed a repair", "No additional messages were affected",
+            "(It was|They were) not (paused|running)")
 def nothing_changed(s):
     def state(w):
         return w.running, w.paused, [(w.disks.get(a) or {}, w.blocked(a, b) or w.link(a, b)) for a in w.nodes for b in w.nodes | {CLIENTS}]
     assert state(before(s)) == state(s.run.world(s.root)) or "never use" in s.incident.steps[0].sentence
+
+
+@rules.past('To bring back a node that is {down|paused}, use "{restart|resume}"')
+def not_healed(s, state, verb):
+    world = before(s)
+    assert world.nodes & getattr(world, state) and (state == "down") == (verb == "restart")
 
 
 @rules.past("{node} was (already|still) isolated, so no other node could see the change")

@@ -54,13 +54,14 @@ def timed_out_in_pause(s, node):
     assert node in [w for w in s.run.worlds(s.run.event(1), e) if w.ns <= e.ns - e.waited_ns + e.timeout_ns][-1].paused
 
 
-@rules.past("It started a pre-vote")
+@rules.past("It became a pre-candidate and started a pre-vote, which tests whether it could win an election")
 def pre_vote(s):
     assert candidacies(s)[0].pre and s.paragraph.count(s.text) == 1
 
 
-@rules.past("[{Once that had succeeded}, ]it asked for votes in term {count}")
-def asked_for_votes(s, after_pre_vote, term):
+@rules.past("It asked for votes in term {count}")
+def asked_for_votes(s, term):
+    after_pre_vote = candidacies(s)[0].pre
     e = candidacies(s)[bool(after_pre_vote)]
     assert not e.pre and e.term == term and (not after_pre_vote or s.run.input_of(e).name == "vote")
     assert s.since("raft.Ballot", on=e.on, candidate=e.on, term=term)  # The requests leave with this event, after the sync.
