@@ -30,6 +30,12 @@ void taking_shows(struct taking *t, uint64_t ordinal)
         t->into->events[t->into->n_events++] = ordinal;
 }
 
+void taking_sample(struct taking *t, double value, uint64_t ordinal)
+{
+    if (t->source->sample)
+        t->source->sample(t->source->ctx, value, ordinal);
+}
+
 void taking_is(struct taking *t, double value, const char *format, ...)
 {
     va_list args;

@@ -31,6 +31,10 @@ struct measure_source {
                          uint64_t events[MEASURED_EVENTS_MAX]);
     /* What was measured by that name; false: nothing. NULL: nothing was. */
     bool (*reading)(void *ctx, const char *name, struct measured *into);
+    /* Receives each observation of a measure that consists of many, such as the detection time of
+     * one crash at one node. The value is INFINITY if what was awaited never happened, and
+     * `ordinal` is the event that shows it. May be NULL. */
+    void (*sample)(void *ctx, double value, uint64_t ordinal);
     void *ctx;
 };
 

@@ -43,6 +43,8 @@ void taking_unknown(struct taking *t, const char *format, ...)
 void taking_is(struct taking *t, double value, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void taking_shows(struct taking *t, uint64_t ordinal); /* An event that it rests on. */
+/* Reports one of the observations that make up the measure to measure_source.sample. */
+void taking_sample(struct taking *t, double value, uint64_t ordinal);
 
 /* The next entry of the span that is there; `*at`, from taking_first() on, is behind it then. */
 uint64_t taking_first(const struct taking *t);
