@@ -81,7 +81,7 @@ static void number(char *into, size_t size, double v)
 }
 
 /* The frame is the range of the data, with powers of ten marked where the axis has them. */
-static void axes(const struct plot *p, const struct axis *x, const struct axis *y, struct buf *into)
+static void axes(const struct axis *x, const struct axis *y, struct buf *into)
 {
     char label[32];
     line(into, x->from, HEIGHT - BOTTOM + 8, x->to, HEIGHT - BOTTOM + 8);
@@ -112,8 +112,30 @@ static void axes(const struct plot *p, const struct axis *x, const struct axis *
                 text(into, at, HEIGHT - BOTTOM + 24, "middle", "#444", label);
         }
     }
-    text(into, (x->from + x->to) / 2, HEIGHT - 14, "middle", "#222", p->x_name);
-    text(into, LEFT - 60, TOP - 14, "start", "#222", p->y_name);
+}
+
+/* Extends the axes to all categories and to round values, and draws them. */
+static void category_axes(const struct plot *p, struct axis *x, struct axis *y, struct buf *into)
+{
+    enum { GRID_LINES_MAX = 6, LABELS_MAX = 10 };
+    const double least = fmin(y->least, 0), most = y->most > least ? fmax(y->most, 0) : least + 1;
+    double step = pow(10, floor(log10((most - least) / GRID_LINES_MAX)));
+    for (int i = 0; (most - least) / step > GRID_LINES_MAX; i++)
+        step *= i % 3 == 1 ? 2.5 : 2;
+    const int first = (int)floor(least / step), last = (int)ceil(most / step);
+    y->least = first * step;
+    y->most = last * step;
+    x->least = -0.2;
+    x->most = (double)p->n_categories - 0.8;
+    for (int i = first; i <= last; i++) {
+        char label[32];
+        number(label, sizeof label, i * step);
+        buf_printf(into, "<path stroke=\"#ddd\" d=\"M%.1f %.1f H%.1f\"/>\n", x->from,
+                   place(y, i * step), place(x, (double)p->n_categories - 1));
+        text(into, LEFT - 8, place(y, i * step) + 4, "end", "#444", label);
+    }
+    for (size_t i = 0; i < p->n_categories; i += 1 + p->n_categories / LABELS_MAX)
+        text(into, place(x, (double)i), HEIGHT - BOTTOM + 24, "middle", "#444", p->categories[i]);
 }
 
 /* A reference has the colour of what it is the reference of: the series before it. */
@@ -154,27 +176,46 @@ static void draw_series(const struct plot *p, size_t s, const struct axis *x, co
     if (!any || series->reference)
         return;
     /* Where two series end together, their names do not lie on each other. */
-    if (fabs(last_y - *labelled) < 13)
-        last_y = last_y >= *labelled ? *labelled + 13 : *labelled - 13;
-    *labelled = last_y;
+    for (size_t i = 0; i < s;) {
+        const bool overlaps = fabs(last_y - labelled[i]) < 12.5;
+        last_y = overlaps ? labelled[i] - 13 : last_y;
+        i = overlaps ? 0 : i + 1;
+    }
+    labelled[s] = last_y;
     text(into, last_x + 8, last_y + 4, "start", colour, series->name);
 }
 
-void plot_svg(const struct plot *p, struct buf *into)
+static void draw_plot(const struct plot *p, struct buf *into)
 {
     struct axis x = {.log = p->x_log, .from = LEFT, .to = WIDTH - RIGHT};
     struct axis y = {.log = p->y_log, .from = HEIGHT - BOTTOM, .to = TOP};
+    double labelled[PLOT_SERIES_MAX];
     span(p, &x, &y);
-    buf_printf(into,
-               "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" "
-               "height=\"%d\" font-family=\"Georgia, serif\" font-size=\"12\">\n"
-               "<rect width=\"100%%\" height=\"100%%\" fill=\"#fffffc\"/>\n",
-               WIDTH, HEIGHT, WIDTH, HEIGHT);
     text(into, LEFT - 60, 18, "start", "#222", p->title);
-    axes(p, &x, &y, into);
-    double labelled = -1000;
-    for (size_t s = 0; s < p->n; s++)
-        draw_series(p, s, &x, &y, &labelled, into);
+    if (p->categories)
+        category_axes(p, &x, &y, into);
+    else
+        axes(&x, &y, into);
+    text(into, (x.from + x.to) / 2, HEIGHT - 14, "middle", "#222", p->x_name);
+    text(into, LEFT - 60, TOP - 14, "start", "#222", p->y_name);
+    for (size_t s = 0; s < p->n; s++) {
+        labelled[s] = INFINITY;
+        draw_series(p, s, &x, &y, labelled, into);
+    }
+}
+
+void plot_svg(const struct plot *plots, size_t n, struct buf *into)
+{
+    buf_printf(into,
+               "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %zu\" width=\"%d\" "
+               "height=\"%zu\" font-family=\"Georgia, serif\" font-size=\"12\">\n"
+               "<rect width=\"100%%\" height=\"100%%\" fill=\"#fffffc\"/>\n",
+               WIDTH, n * HEIGHT, WIDTH, n * HEIGHT);
+    for (size_t i = 0; i < n; i++) {
+        buf_printf(into, "<g transform=\"translate(0 %zu)\">\n", i * HEIGHT);
+        draw_plot(&plots[i], into);
+        buf_printf(into, "</g>\n");
+    }
     buf_printf(into, "</svg>\n");
 }
 
@@ -185,7 +226,7 @@ int plot_write(const struct plot *p, const char *path)
 {
     char why[600];
     struct buf svg = {0};
-    plot_svg(p, &svg);
+    plot_svg(p, 1, &svg);
     bool ok = output_write(path, &plot_kind, buf_bytes(&svg), why, sizeof why);
     buf_free(&svg);
     if (ok)

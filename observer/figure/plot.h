@@ -26,11 +26,15 @@ struct plot {
     const char *y_name;
     bool x_log;
     bool y_log; /* Points with y <= 0 are left out, then. */
+    /* If set, x counts from 0 through these labels, and the y axis starts at 0 and has a grid. */
+    const char *const *categories;
+    size_t n_categories;
     struct plot_series series[PLOT_SERIES_MAX];
     size_t n;
 };
 
-void plot_svg(const struct plot *p, struct buf *into);
+/* Draws `n` plots below each other. */
+void plot_svg(const struct plot *plots, size_t n, struct buf *into);
 /* 0, or negative and a sentence on stderr. */
 int plot_write(const struct plot *p, const char *path);
 extern const struct file_kind plot_kind;

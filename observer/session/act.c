@@ -383,9 +383,23 @@ static bool complete(struct session *s, Orrery__Command *c, const struct why *wh
         return settings_known(s, c->set, why);
     if (c->verb_case != ORRERY__COMMAND__VERB_BREAK || c->break_->clear)
         return true;
+    if (!compile(s, c->break_, why))
+        return false;
     c->break_->has_id = 1;
     c->break_->id = ++s->next_break;
-    return compile(s, c->break_, why);
+    return true;
+}
+
+bool act_suits_protocol(struct session *s, Orrery__Command *command, char *why, size_t why_size)
+{
+    if (command->verb_case == ORRERY__COMMAND__VERB_SET)
+        use_original_keys(s, command->set);
+    return complete(s, command, &(struct why){why, why_size});
+}
+
+uint64_t session_commands(const struct session *s)
+{
+    return s->commands;
 }
 
 /* What was due before a command happens before it, also where the command comes at the instant of
@@ -559,8 +573,11 @@ static int act(struct session *s, const char *line, const Orrery__Command *given
     command_print(command, &printed);
     program_expand_all_nodes(s, command);
     cluster_expand(s->cluster, command);
+    /* A trial of `orrery sim` records even the commands that do not apply, so its script does too.
+     */
+    bool repeats_trial = s->player && s->options.world && giver == BY_SCRIPT;
     if (program_allows_command(s, command, why, why_size) && has_room(s, command, why, why_size) &&
-        cluster_check(s->cluster, command, why, why_size) == 0 &&
+        (repeats_trial || cluster_check(s->cluster, command, why, why_size) == 0) &&
         !(giver == BY_VIEWER && repeats_breakpoint(s, command, &sentence)) &&
         complete(s, command, &sentence)) {
         if (has_message_types(command))

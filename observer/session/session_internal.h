@@ -57,6 +57,7 @@ struct session {
     struct random node_choices; /* For commands that name a "random" node. */
     uint64_t *resume_times;     /* By node: the cluster time at which its pause ends, or 0. */
     uint32_t n_resume_times;
+    struct run_script_player *player; /* NULL unless a script is being played. */
     struct timeline *timeline;
     struct cluster *cluster;
     struct viewers viewers;
@@ -137,6 +138,11 @@ bool random_node_choose(struct session *s, const char *verb, const struct node_l
 void timed_pauses_update(struct session *s, const Orrery__Command *command, uint64_t duration_ns);
 void timed_pauses_tick(struct session *s);
 
+/* script/play.c */
+/* Returns the time at which a simulation must next stop for its script, or UINT64_MAX. */
+uint64_t scripted_next_stop(const struct session *s);
+void scripted_tick(struct session *s);
+
 /* beliefs.c */
 void beliefs_entry(struct session *s, const struct entry *e);
 void beliefs_of(const struct session *s, uint32_t node, Orrery__NodeStatus *into);
@@ -189,6 +195,8 @@ int act_for_viewer(struct session *s, const Orrery__Act *wanted, uint64_t *seq, 
                    size_t why_size);
 /* As it was done in the past of a fork. */
 void act_again(struct session *s, const Orrery__Operator *done);
+/* Checks the settings, patterns and protocol commands in `command`, which it may change. */
+bool act_suits_protocol(struct session *s, Orrery__Command *command, char *why, size_t why_size);
 bool act_has_same_verb(struct session *s, const char *line, const Orrery__Command *command);
 
 /* recorded.c: the cluster of a run that is a recording. */

@@ -302,6 +302,8 @@ class Catalog:
             for part, suite, seeds in (("first", first, NARRATION_SEEDS), ("more", Suite.EXTENDED, NARRATION_SEEDS_IN_CI)):
                 command = [*audit, protocol, "--seeds", str(seeds), "--shrink"]
                 yield Test(f"sim/narration/{protocol}/{part}-seeds", command, suite, needs=("release:narration_player",))
+        for script in self.find("tests/sim/scripts.py"):
+            yield Test("sim/scripts", [sys.executable, "-B", script, self.orrery], Suite.DEFAULT)
         for script in self.find("tests/stories/audit.py"):
             command = [sys.executable, "-B", script, self.build / "tests/story_player"]
             yield Test("sim/stories", command, Suite.DEFAULT, needs=("release:story_player",))

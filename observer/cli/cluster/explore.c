@@ -66,9 +66,10 @@ static void show_progress(const struct exploration *x)
              p.faults == 1 ? "fault" : "faults", p.runs);
 }
 
-static void run_branch(void *ctx, uint64_t branch)
+static void run_branch(void *ctx, uint64_t branch, struct buf *unused)
 {
     const struct search *s = ctx;
+    (void)unused;
     explore_run_branch(s->x, branch, &s->reports[branch].result);
 }
 

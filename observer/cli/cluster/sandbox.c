@@ -1,10 +1,11 @@
-/* orrery sandbox PROTOCOL: a cluster with no script, and the timeline on this terminal. */
+/* orrery sandbox PROTOCOL: a cluster without a lab, and its timeline on this terminal. */
 #include "cli/common/agents.h"
 #include "cli/common/cli.h"
 #include "cli/common/names.h"
 #include "cli/common/page.h"
 #include "cli/common/protocols.h"
 #include "cli/common/screen.h"
+#include "cli/common/script_file.h"
 
 #include "base/check.h"
 #include "base/now.h"
@@ -17,6 +18,7 @@
 #include "registry/subject.h"
 #include "session/limits.h"
 #include "session/sandbox.h"
+#include "session/script/play.h"
 #include "sim/world/settings.h"
 #include "timeline/schema/text.h"
 
@@ -30,8 +32,8 @@
 static struct {
     uint64_t nodes, seed, port, client_port;
     bool sim, slow, page, terminal, no_open, headless, no_timeline, no_record, json, ascii;
-    struct opt_list settings, flaws;
-    const char *level, *record, *disk;
+    struct opt_list settings, flaws, variables;
+    const char *script, *level, *record, *disk;
     double pace, length_ns;
     struct agents_given agents;
 } given = {.pace = NAN, .port = PAGE_NO_PORT};
@@ -55,6 +57,10 @@ const struct opt sandbox_opts[] = {
      "Random seed, which also determines the name of the run"},
     {"--set", OPT_LIST, &given.settings, "KEY=VALUE", "Change a protocol setting (repeatable)"},
     {"--bug", OPT_LIST, &given.flaws, "BUG", "Inject a known bug (repeatable)"},
+    {"--script", OPT_TEXT, &given.script, "FILE",
+     "Play the timed commands in this file, and then end the run"},
+    {"--var", OPT_LIST, &given.variables, "NAME=VALUE",
+     "Set a variable of the script (repeatable)"},
     {"--level", OPT_TEXT, &given.level, "LEVEL",
      "Event detail level: full (default), summary, or off"},
     {"--pace", OPT_DECIMAL, &given.pace, "FACTOR",
@@ -64,7 +70,8 @@ const struct opt sandbox_opts[] = {
     {"--disk", OPT_TEXT, &given.disk, "FOLDER",
      "Keep the nodes' disks in this folder, or reopen the cluster that it holds"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
-     "End the run after this much wall-clock time, whatever its pace"},
+     "End the run after this much wall-clock time, whatever its pace; with --script, after this "
+     "much of the cluster's time"},
     {"--headless", OPT_FLAG, &given.headless, NULL, "Do not show the timeline in this terminal"},
     {"--no-timeline", OPT_FLAG, &given.no_timeline, NULL, "Same as --headless"},
     {"--ascii", OPT_FLAG, &given.ascii, NULL, "Draw with ASCII characters only"},
@@ -93,6 +100,9 @@ struct sandbox {
     char failure[600];
     struct buf line;
     struct disk_folder disks;
+    struct run_script script;
+    struct run_script_player player;
+    bool rushed;
 };
 
 static void on_entry(void *ctx, const struct entry *e)
@@ -202,6 +212,11 @@ static void say_what_runs(struct sandbox *b)
         printf("  recording: %s\n", cli_clean(session_recording(b->session)));
     if (given.disk)
         printf("  disks: %s\n", cli_clean(session_disks(b->session)));
+    if (given.script) {
+        printf("  script: %s, for %g s\n", cli_clean(given.script),
+               (double)b->script.duration_ns / 1e9);
+        return;
+    }
     const struct subject *subject = subject_find(b->protocol);
     wrap_printf("In another terminal, run commands such as 'orrery status' or "
                 "'orrery timeline --follow'.\n");
@@ -281,12 +296,35 @@ static void fail_run(struct sandbox *b, const char *why)
     session_end(b->session);
 }
 
+static void script_refused(void *ctx, const char *sentence)
+{
+    struct sandbox *b = ctx;
+    b->code = EXIT_RUN_FAILED;
+    if (b->screen.terminal)
+        (void)snprintf(b->failure, sizeof b->failure, "%s", sentence);
+    else
+        cli_fail(0, "%s", sentence);
+}
+
+static void script_ticked(void *ctx)
+{
+    struct sandbox *b = ctx;
+    if (b->player.over)
+        session_end(b->session);
+    else if (b->player.stuck && b->rushed)
+        fail_run(b, script_file_stuck);
+}
+
 static void began(void *ctx, struct session *session)
 {
     struct sandbox *b = ctx;
     char why[600];
     b->session = session;
     b->began_ns = now_awake();
+    b->player =
+        (struct run_script_player){.script = &b->script, .refused = script_refused, .ctx = b};
+    if (given.script)
+        run_script_play(&b->player, session);
     if (given.disk && !disk_folder_restore(&b->disks, session, why, sizeof why))
         fail_run(b, why);
 }
@@ -380,6 +418,10 @@ static const char *conflict_of_flags(void)
                "use --client-port";
     if (!given.page && (given.no_open || page_host || page_public_url))
         return "--host, --url, --port and --no-open apply to the web page; add --page";
+    if (given.variables.n && !given.script)
+        return "--var sets a variable of a script, so add --script";
+    if (given.script && given.disk)
+        return "a script starts with empty disks, so remove either --script or --disk";
     if (given.client_port > UINT16_MAX)
         return "--client-port must be between 1 and 65535";
     if (given.client_port && given.sim)
@@ -389,7 +431,7 @@ static const char *conflict_of_flags(void)
 
 static bool sensible(struct opt_words *words, char *why, size_t why_size)
 {
-    if (words->n == 0) {
+    if (words->n == 0 && !given.script) {
         snprintf(why, why_size,
                  wrap_format(
                      "sandbox needs a protocol, as in 'orrery sandbox heartbeat'; 'orrery sandbox "
@@ -415,6 +457,8 @@ static bool sensible(struct opt_words *words, char *why, size_t why_size)
             snprintf(why, why_size, "--set takes KEY=VALUE, not '%.60s'", given.settings.items[i]);
             return false;
         }
+    if (given.script)
+        return true;
     words->words[0] = names_resolve_protocol(words->words[0]);
     return protocols_have(words->words[0], why, why_size) &&
            preset_allows_nodes(words->words[0], given.nodes, why, why_size);
@@ -475,6 +519,7 @@ static int run(struct sandbox *b, struct session_options *options)
 static void page_ticked(void *ctx)
 {
     struct sandbox *b = ctx;
+    script_ticked(b);
     if (given.length_ns > 0 && (double)(now_awake() - b->began_ns) >= given.length_ns)
         session_end(b->session);
 }
@@ -529,6 +574,48 @@ static int plan_and_run(struct sandbox *b, struct cluster_instance *instance,
     return code;
 }
 
+static const struct run_script_flags *script_flags(const struct opt_words *words)
+{
+    static struct run_script_flags flags;
+    flags.protocol = words->n ? words->words[0] : NULL;
+    flags.nodes = given.nodes;
+    flags.seed = given.seed;
+    flags.slow = given.slow;
+    flags.duration_ns = given.length_ns > 0 ? (uint64_t)llround(given.length_ns) : 0;
+    run_script_flags_add(&flags, ITEM_SETTING, given.settings.items, given.settings.n);
+    run_script_flags_add(&flags, ITEM_BUG, given.flaws.items, given.flaws.n);
+    run_script_flags_add(&flags, ITEM_VARIABLE, given.variables.items, given.variables.n);
+    return &flags;
+}
+
+static int play_script(struct sandbox *b, const struct opt_words *words, struct session_options *o)
+{
+    char why[600];
+    struct buf text = {0};
+    struct run_script_plan plan = {0};
+    const Orrery__Level chosen = o->level;
+    const bool ok = script_file_read(given.script, &text, why, sizeof why) &&
+                    script_file_load(&b->script, given.script, buf_bytes(&text),
+                                     script_flags(words), why, sizeof why) &&
+                    run_script_plan(&plan, &b->script, o, why, sizeof why);
+    b->protocol = b->script.protocol;
+    given.length_ns = 0; /* It has become the script's duration. */
+    o->deadline_ns = 0;
+    o->level = given.level ? chosen : o->level;
+    o->shows_traffic = false;
+    o->ticked = script_ticked;
+    o->rushed = b->rushed = given.sim && !b->drawn && !given.page && !o->keeps_pace;
+    if (ok)
+        script_file_tell_if_similar(&b->script, given.sim);
+    const int code = !ok          ? cli_fail(EXIT_BAD_USAGE, "%s", why)
+                     : given.page ? run_with_page(b, o)
+                                  : run(b, o);
+    run_script_plan_free(&plan);
+    run_script_free(&b->script);
+    buf_free(&text);
+    return code;
+}
+
 /* Runs `orrery sandbox NAME [FLAGS] -- COMMAND`, in which argv[dashes] is the "--". */
 static int run_program(const struct cli_command *c, int dashes, char **argv)
 {
@@ -536,7 +623,7 @@ static int run_program(const struct cli_command *c, int dashes, char **argv)
     char why[400];
     if (!options_parse(sandbox_opts, dashes, argv, 1, &words, why, sizeof why))
         return cli_bad_usage(c, why);
-    if (words.n == 0 || !argv[dashes + 1])
+    if ((words.n == 0 && !given.script) || !argv[dashes + 1])
         return cli_bad_usage(
             c, wrap_commands("name an assignment or a workload, and put your program after "
                              "'--', as in 'orrery sandbox raft -- python3 node.py'"));
@@ -549,7 +636,9 @@ static int run_program(const struct cli_command *c, int dashes, char **argv)
                              "run 'orrery timeline --follow' in another terminal"));
     if (given.pace < 0 || given.pace > 1000)
         return cli_bad_usage(c, "--pace must be between 0 and 1000");
-    const struct sandbox_request request = {.name = words.words[0],
+    const struct sandbox_request request = {.name = words.n ? words.words[0] : NULL,
+                                            .script = given.script,
+                                            .script_flags = script_flags(&words),
                                             .program = (const char *const *)argv + dashes + 1,
                                             .nodes = given.nodes,
                                             .seed = given.seed,
@@ -590,9 +679,9 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
         !level(&options.level, why, sizeof why) || !sensible(&words, why, sizeof why))
         return cli_bad_usage(c, why);
     struct sandbox *b = &sandbox;
-    struct cluster_instance instance = {words.words[0], given.settings.items, given.settings.n,
+    b->protocol = words.n ? words.words[0] : NULL;
+    struct cluster_instance instance = {b->protocol, given.settings.items, given.settings.n,
                                         given.flaws.items, given.flaws.n};
-    b->protocol = words.words[0];
     b->drawn = screen_possible() && !given.headless && !given.no_timeline && !given.json;
     command_line(argc, argv, &b->line);
     options.seed = given.seed;
@@ -612,7 +701,8 @@ int sandbox_main(const struct cli_command *c, int argc, char **argv)
     options.ctx = b;
     options.watchable = given.slow || given.page;
     options.shows_traffic = b->drawn && !given.disk; /* Its keys must not stay on a user's disks. */
-    int code = plan_and_run(b, &instance, &options);
+    int code =
+        given.script ? play_script(b, &words, &options) : plan_and_run(b, &instance, &options);
     disk_folder_close(&b->disks);
     buf_free(&b->line);
     return code;

@@ -3,6 +3,7 @@
 #include "cli/common/cli.h"
 
 #include "base/check.h"
+#include "session/script/play.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -17,14 +18,22 @@ struct replay {
     char sentence[600];
 };
 
+char *headless_replay_join(const struct opt_list *commands)
+{
+    static struct buf lines;
+    buf_clear(&lines);
+    for (size_t i = 0; i < commands->n; i++)
+        buf_printf(&lines, "%s%s", i ? "\n" : "", commands->items[i]);
+    buf_append(&lines, bytes_of("", 1));
+    return (char *)lines.base;
+}
+
 static void on_ready(void *ctx, bool up, const char *sentence)
 {
     struct replay *replay = ctx;
-    uint64_t seq;
     snprintf(replay->sentence, sizeof replay->sentence, "%s", sentence);
-    replay->up = up && (!replay->config->line ||
-                        session_act(replay->session, replay->config->line, NULL, &seq,
-                                    replay->sentence, sizeof replay->sentence) == 0);
+    replay->up = up && run_script_act_now(replay->session, replay->config->lines, replay->sentence,
+                                          sizeof replay->sentence);
     if (!replay->up)
         session_end(replay->session);
 }

@@ -15,6 +15,7 @@
 #include "cluster/units.h"
 #include "cluster/wrap.h"
 #include "io/ending.h"
+#include "session/script/play.h"
 #include "sim/program/program_file.h"
 #include "sim/program/program_pipes.h"
 
@@ -280,13 +281,15 @@ static void on_tick(void *ctx)
         return;
     if (r->client->ticked)
         r->client->ticked(r->client->ctx, r->session, r->phase > NOTICE_STARTED);
+    if (session_is_ending(r->session))
+        return;
     r->faults.repairs_disks = r->options->sandbox && has_failing_disk(r);
     const char *stuck = find_stuck_reason(r);
     if (stuck)
         cli_fail(0, "%s", stuck);
     if (stuck || r->broken || r->at_limit || r->phase == NOTICE_DONE)
         session_end(r->session);
-    else if (try_faults_advance(&r->faults))
+    else if (!r->client->recorded && try_faults_advance(&r->faults))
         print_recovery(r);
 }
 
@@ -297,6 +300,8 @@ static void on_session_started(void *ctx, struct session *s)
     r->session = s;
     (void)timeline_follow(session_timeline(s), on_entry, r);
     try_faults_init(&r->faults, o, s, print_fault, r);
+    if (r->client->player)
+        run_script_play(r->client->player, s);
 }
 
 static void on_ready(void *ctx, bool up, const char *sentence)
@@ -414,9 +419,10 @@ int try_run(const struct try_options *options, const struct try_client *client)
     struct try_options adjusted = *options;
     adjusted.init_timeout = options->simulated ? 0 : choose_init_timeout(options->nodes);
     try_groups_make(&groups, &adjusted);
+    const struct cluster_group *all = client->recorded ? client->recorded->groups : groups.groups;
     struct run r = {.options = options,
                     .client = client,
-                    .check = check_new_for(groups.groups, TRY_GROUPS),
+                    .check = check_new_for(all, TRY_GROUPS),
                     .roster = roster_parse(options->nodes, try_node_names(options)),
                     .code = -1};
     check_at_the_end(r.check);
@@ -426,7 +432,7 @@ int try_run(const struct try_options *options, const struct try_client *client)
     buf_append(&line, bytes_of("", 1));
     struct sim_programs *programs =
         options->simulated ? program_pipes_new((const char *const *)program) : NULL;
-    const struct session_options session = {.groups = groups.groups,
+    const struct session_options session = {.groups = all,
                                             .n_groups = TRY_GROUPS,
                                             .seed = options->seed,
                                             .edition = options->edition,
@@ -437,7 +443,7 @@ int try_run(const struct try_options *options, const struct try_client *client)
                                             .programs = programs,
                                             .simulated = options->simulated,
                                             .rushed = options->simulated && options->headless &&
-                                                      !options->sandbox,
+                                                      (!options->sandbox || client->rushes),
                                             .line = (const char *)line.base,
                                             .began = on_session_started,
                                             .ready = on_ready,

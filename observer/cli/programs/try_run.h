@@ -6,7 +6,9 @@
 #include "check/report.h"
 #include "course/try_options.h"
 
+struct run_script_player;
 struct session;
+struct session_options;
 
 struct try_result {
     const char *run; /* The name of the run. */
@@ -37,6 +39,10 @@ struct try_client {
     void *ctx;
     /* Whether to print every sent message and every received message. */
     bool log_sends, log_receives;
+    struct run_script_player *player; /* Plays a script in the run, or is NULL. */
+    /* NULL, or the cluster of a recorded run, whose script then gives every command. */
+    const struct session_options *recorded;
+    bool rushes; /* Simulate a sandbox as fast as possible. */
 };
 
 /* Runs the test and returns the exit code from `client->report`. If the cluster cannot start, this

@@ -5,6 +5,7 @@
 #define ORRERY_CLI_TRY_SANDBOX_H
 
 #include "cli/common/cli.h"
+#include "session/script/script.h"
 
 struct sandbox_request {
     const char *name;           /* An assignment, a series, a workload or a challenge. */
@@ -13,6 +14,8 @@ struct sandbox_request {
     double pace;                /* NaN if it was not given. */
     double length_ns;           /* In simulated time, or 0 for no limit. */
     const struct opt_list *settings;
+    const char *script; /* A path, or NULL. The script's header may supply `name`. */
+    const struct run_script_flags *script_flags;
     const char *record;
     bool no_record, headless, no_open;
 };

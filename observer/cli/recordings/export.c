@@ -9,6 +9,8 @@
 #include "cluster/units.h"
 #include "cluster/wrap.h"
 #include "history/formats/history_read.h"
+#include "registry/subject.h"
+#include "session/script/export.h"
 #include "timeline/export/export.h"
 #include "timeline/recording/orr.h"
 #include "viewers/filter.h"
@@ -26,8 +28,9 @@ static struct {
 } given;
 
 const struct opt export_opts[] = {
-    {"--to", OPT_TEXT, &given.to, "html|orr|shiviz|perfetto|jepsen|clocks",
-     "Output format. 'orr' copies the recording, even while its run is going. 'jepsen' exports the "
+    {"--to", OPT_TEXT, &given.to, "html|orr|script|shiviz|perfetto|jepsen|clocks",
+     "Output format. 'orr' copies the recording, even while its run is going. 'script' lists "
+     "the run's commands, so that you can edit and play them. 'jepsen' exports the "
      "client history. 'clocks' exports "
      "Lamport and vector timestamps as JSON Lines."},
     {"-o", OPT_TEXT, &given.out, "FILE", "Output file, or - for standard output"},
@@ -137,6 +140,24 @@ static int write_jepsen(struct timeline *t, FILE *out)
     return code;
 }
 
+static int write_script(struct timeline *t, FILE *out)
+{
+    struct buf script = {0};
+    char why[300];
+    int code = EXIT_DONE;
+    if (!run_script_export(t, &script, why, sizeof why))
+        code = cli_fail(EXIT_RUN_FAILED, "%s", why);
+    else if (fwrite(script.base, 1, script.len, out) != script.len || fflush(out) != 0)
+        code = cli_fail(EXIT_RUN_FAILED, "cannot write %s: %s", given.out, strerror(errno));
+    else
+        fprintf(stderr, "Exported a script that %s\n",
+                timeline_info(t)->simulated
+                    ? "repeats this run in the simulator"
+                    : "gives a similar run; real processes cannot be repeated exactly");
+    buf_free(&script);
+    return code;
+}
+
 static int write_export(struct timeline *t, const struct export_options *options, FILE *out)
 {
     struct export_done done = {0};
@@ -148,6 +169,9 @@ static int write_export(struct timeline *t, const struct export_options *options
     } forms[] = {{"shiviz", "bestchai.github.io/shiviz", export_shiviz},
                  {"perfetto", "ui.perfetto.dev", export_perfetto},
                  {"clocks", "scripts, as JSON lines", export_logical_clocks}};
+    int (*const script_writer)(struct timeline *, FILE *) = NATIVE_ONLY(write_script);
+    if (to("script"))
+        return script_writer ? script_writer(t, out) : EXIT_BAD_USAGE;
     if (to("jepsen"))
         return write_jepsen(t, out);
     size_t form = 0;
@@ -229,6 +253,7 @@ static const struct file_kind *chosen_kind(void)
         const char *to;
         struct file_kind kind;
     } formats[] = {{"orr", {"a recording", .prefix = "\x89ORR\r\n\x1a\n"}},
+                   {"script", {"an exported script", .prefix = RUN_SCRIPT_FIRST_WORDS}},
                    {"shiviz", {"a ShiViz log", .prefix = "(?<ordinal>"}},
                    {"perfetto", {"a Perfetto trace", .matches = is_perfetto_trace}},
                    {"clocks", {"an export of logical clocks", .prefix = "{\"event\":"}},
@@ -267,8 +292,9 @@ static const char *misuse(const struct opt_words *words, struct export_options *
         return wrap_commands(
             "export needs a recording, as in 'orrery export FILE.orr --to html -o FILE.html'");
     if (!given.to || (!to("shiviz") && !to("perfetto") && !to("html") && !to("jepsen") &&
-                      !to("clocks") && !to("orr")))
-        return "export needs --to with one of these formats: html, orr, shiviz, perfetto, jepsen, "
+                      !to("clocks") && !to("orr") && !to("script")))
+        return "export needs --to with one of these formats: html, orr, script, shiviz, perfetto, "
+               "jepsen, "
                "clocks";
     if (!given.out)
         return "export needs -o FILE, or -o - for standard output";
@@ -277,9 +303,10 @@ static const char *misuse(const struct opt_words *words, struct export_options *
     if (to("html") && (given.from || given.limit || given.pattern || given.nodes.n))
         return "an HTML page always starts at the beginning of the run and cannot be filtered; "
                "only --until can shorten it";
-    if ((to("jepsen") || to("orr")) &&
+    if ((to("jepsen") || to("orr") || to("script")) &&
         (given.from || given.until || given.limit || given.pattern || given.nodes.n))
-        return "a Jepsen history or a recording must be complete, so it cannot be filtered; remove "
+        return "a Jepsen history, a script or a recording must be complete, so it cannot be "
+               "filtered; remove "
                "--from, "
                "--until, --limit, --pattern and --nodes";
     return NULL;

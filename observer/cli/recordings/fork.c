@@ -22,7 +22,8 @@
 #include <unistd.h>
 
 static struct {
-    const char *at, *line, *record;
+    const char *at, *record;
+    struct opt_list commands;
     uint64_t port;
     bool headless, no_open, no_record, json;
     double length_ns;
@@ -33,8 +34,8 @@ const struct opt fork_opts[] = {
     {"--at", OPT_TEXT, &given.at, "EVENT|TIME",
      "Branch at this time (such as 2.5s) or at this event (such as e1323). If the event is a "
      "command, the fork starts just before it."},
-    {"--command", OPT_TEXT, &given.line, "COMMAND",
-     "Command to run at that point, such as 'kill n2'"},
+    {"--command", OPT_LIST, &given.commands, "COMMAND",
+     "Command to run at that point, such as 'kill n2' (repeatable)"},
     {"--headless", OPT_FLAG, &given.headless, NULL,
      "Run without a browser and report where the two runs diverge"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
@@ -106,7 +107,7 @@ static int run_headless(const Orrery__Fork *wish, const char *path)
     char why[600];
     struct session_options options = {
         .recording = given.record, .no_recording = given.no_record, .programs = given.programs};
-    const struct headless_replay_options lived = {given.line, given.length_ns, NULL, tell};
+    const struct headless_replay_options lived = {wish->line, given.length_ns, NULL, tell};
     struct fork *fork = fork_new(NULL, wish, path, &options, why, sizeof why);
     if (!fork)
         return cli_fail(EXIT_BAD_USAGE, "%s", why);
@@ -217,8 +218,7 @@ int fork_main(const struct cli_command *c, int argc, char **argv)
                              "and 'orrery runs' list them"));
     if (!read_at(&fork))
         return cli_bad_usage(c, "fork needs a branch point, such as --at e1323 or --at 2.5s");
-    if (given.line)
-        fork.line = (char *)(uintptr_t)given.line;
+    fork.line = headless_replay_join(&given.commands);
     const char *path = cli_recording(words.words[0]);
     if (access(path, F_OK) < 0 && run_name_ok(path) && !(path = recording_of(path)))
         return EXIT_BAD_USAGE;

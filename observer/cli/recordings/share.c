@@ -125,7 +125,8 @@ int share_main(const struct cli_command *c, int argc, char **argv)
 /* --- orrery open --- */
 
 static struct {
-    const char *line, *record, *run;
+    const char *record, *run;
+    struct opt_list commands;
     uint64_t port;
     bool headless, no_open, no_record, json, real;
     double length_ns;
@@ -137,7 +138,7 @@ const struct opt link_opts[] = {
      "Run without a browser, then print the event count and a hash of the events. For a \"What "
      "if?\" link, print the whole run."},
     {"--real", OPT_FLAG, &given.real, NULL, "Play a \"What if?\" link on real processes"},
-    {"--command", OPT_TEXT, &given.line, "COMMAND",
+    {"--command", OPT_LIST, &given.commands, "COMMAND",
      "With --headless, execute this command (such as 'kill n2') when the shared run ends"},
     {"--for", OPT_TIME, &given.length_ns, "DURATION",
      "With --headless, continue for this long past the end of the shared run (default: 0s)"},
@@ -226,8 +227,9 @@ static int open_headless(const char *link)
                                       .line = (const char *)line.base,
                                       .recording = given.record,
                                       .no_recording = given.no_record};
-    const struct headless_replay_options replay_options = {given.line, given.length_ns,
-                                                           hash_final_events, print_replay_result};
+    const struct headless_replay_options replay_options = {headless_replay_join(&given.commands),
+                                                           given.length_ns, hash_final_events,
+                                                           print_replay_result};
     int code = headless_replay_run(&replay_options, &options);
     past_free(past);
     buf_free(&line);
@@ -238,7 +240,8 @@ static int open_running_cluster(const struct cli_command *c)
 {
     struct client client;
     char why[600];
-    if (given.headless || given.line || given.length_ns > 0 || given.record || given.no_record)
+    if (given.headless || given.commands.n || given.length_ns > 0 || given.record ||
+        given.no_record)
         return cli_bad_usage(c,
                              wrap_commands("--headless, --command, --for, --record and --no-record "
                                            "need a link; 'orrery share' prints one"));
@@ -254,7 +257,7 @@ static int open_running_cluster(const struct cli_command *c)
 static int open_what_if(const struct cli_command *c, const char *link)
 {
     char why[200];
-    if (given.run || given.line || given.length_ns > 0 || given.record)
+    if (given.run || given.commands.n || given.length_ns > 0 || given.record)
         return cli_bad_usage(
             c, "a \"What if?\" link cannot be used with --run, --command, --for or --record");
     if (given.headless && (given.real || given.json))
@@ -282,7 +285,7 @@ int open_link_main(const struct cli_command *c, int argc, char **argv)
         return open_running_cluster(c);
     if (given.run)
         return cli_bad_usage(c, "give either a link or --run, not both");
-    if ((given.line || given.length_ns > 0) && !given.headless)
+    if ((given.commands.n || given.length_ns > 0) && !given.headless)
         return cli_bad_usage(c, "--command and --for can only be used with --headless");
     if (!given.json)
         print_intro(words.words[0]);

@@ -19,6 +19,7 @@ struct word {
     uint64_t seed;
     bool begins;
     struct outcome outcome;
+    size_t result_size; /* This many bytes follow. */
 };
 
 struct worker {
@@ -29,10 +30,10 @@ struct worker {
     bool busy;        /* if it does. */
 };
 
-static void put(int fd, const struct word *w)
+static void put(int fd, const void *from, size_t size)
 {
-    const uint8_t *at = (const uint8_t *)w;
-    for (size_t left = sizeof *w; left > 0;) {
+    const uint8_t *at = from;
+    for (size_t left = size; left > 0;) {
         ssize_t n = write(fd, at, left);
         if (n < 0 && errno == EINTR)
             continue;
@@ -44,10 +45,10 @@ static void put(int fd, const struct word *w)
 }
 
 /* False at the end. */
-static bool take(int fd, struct word *w)
+static bool take(int fd, void *into, size_t size)
 {
-    uint8_t *at = (uint8_t *)w;
-    for (size_t left = sizeof *w; left > 0;) {
+    uint8_t *at = into;
+    for (size_t left = size; left > 0;) {
         ssize_t n = read(fd, at, left);
         if (n < 0 && errno == EINTR)
             continue;
@@ -65,10 +66,11 @@ static _Noreturn void work(const struct campaign *c, uint64_t first, int fd)
     for (uint64_t seed = first; seed < c->from + c->seeds; seed += c->jobs) {
         struct word w = {.seed = seed, .begins = true};
         struct trial t = {0};
+        struct buf result = {0};
         char why[256];
-        put(fd, &w);
+        put(fd, &w, sizeof w);
         if (c->run) {
-            c->run(c->ctx, seed);
+            c->run(c->ctx, seed, &result);
         } else if (!trial_draw(&t, seed, &c->wish, why, sizeof why) ||
                    trial_run(&t, &watch, &w.outcome, why, sizeof why) != 0) {
             (void)fprintf(stderr, "orrery: %s\n", why);
@@ -76,7 +78,10 @@ static _Noreturn void work(const struct campaign *c, uint64_t first, int fd)
         }
         trial_free(&t);
         w.begins = false;
-        put(fd, &w);
+        w.result_size = result.len;
+        put(fd, &w, sizeof w);
+        put(fd, result.base, result.len);
+        buf_free(&result);
     }
     _exit(0);
 }
@@ -128,11 +133,24 @@ static int reap(pid_t pid, struct outcome *o)
     return -1;
 }
 
+/* Returns false if the worker died before it had sent the whole result. */
+static bool take_result(const struct campaign *c, int fd, const struct word *word)
+{
+    if (word->result_size == 0)
+        return true;
+    struct buf result = {0};
+    const bool whole = take(fd, buf_extend(&result, word->result_size), word->result_size);
+    if (whole && c->received)
+        c->received(c->ctx, word->seed, buf_bytes(&result));
+    buf_free(&result);
+    return whole;
+}
+
 /* True while it goes on. `enough`: no other need go on either. */
 static bool hear(const struct campaign *c, struct worker *w, int *result, bool *enough)
 {
     struct word word;
-    if (take(w->fd, &word)) {
+    if (take(w->fd, &word, sizeof word) && take_result(c, w->fd, &word)) {
         w->busy = word.begins;
         w->current = word.seed;
         if (!word.begins)
@@ -182,7 +200,7 @@ int campaign_run(const struct campaign *asked)
         start(&c, &workers[i]);
     }
     bool enough = false;
-    for (uint32_t alive = c.jobs; alive > 0 && !enough;) {
+    for (uint32_t alive = c.jobs; alive > 0 && !enough && !(c.interrupted && *c.interrupted);) {
         for (uint32_t i = 0; i < c.jobs; i++)
             fds[i] = (struct pollfd){.fd = workers[i].fd, .events = POLLIN};
         if (poll(fds, c.jobs, -1) < 0)
@@ -206,11 +224,11 @@ int campaign_one(const struct trial *t, const struct trial_watch *watch, struct 
             (void)fprintf(stderr, "orrery: %s\n", why);
             _exit(EXIT_REFUSED);
         }
-        put(ends[1], &w);
+        put(ends[1], &w, sizeof w);
         _exit(0);
     }
     struct word w;
-    bool told = take(ends[0], &w);
+    bool told = take(ends[0], &w, sizeof w);
     close(ends[0]);
     int code = reap(pid, o);
     if (told)

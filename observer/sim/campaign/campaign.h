@@ -4,13 +4,18 @@
 
 #include "sim/campaign/trial.h"
 
+#include <signal.h>
+
 struct campaign {
     struct trial_wish wish;
     uint64_t from;
     uint64_t seeds;
     uint32_t jobs;
     /* If set, a worker calls this instead of drawing a trial from the seed and running it. */
-    void (*run)(void *ctx, uint64_t seed);
+    void (*run)(void *ctx, uint64_t seed, struct buf *result);
+    /* If set, the parent calls this before `done`, with what `run` appended to `result`. */
+    void (*received)(void *ctx, uint64_t seed, struct bytes result);
+    const volatile sig_atomic_t *interrupted; /* If set, a signal handler can end the campaign. */
     /* In the order of the seeds' ends; `o` as in trial_run(), or made up of how the worker died.
      * False: enough is known, the campaign ends. */
     bool (*done)(void *ctx, uint64_t seed, const struct outcome *o);

@@ -1,6 +1,7 @@
 #include "subjects/raft/raft.h"
 
 #include "figure/inner.h"
+#include "subjects/raft/measures.h"
 
 static const struct figure figures[] = {
     {"raft", "the time to replace a crashed leader, for different ranges of election timeouts",
@@ -37,6 +38,7 @@ const struct subject subject_raft = {
     .narrator = &raft_narrator,
     .checker = &raft_checker,
     .story = &raft_story,
+    .measures = raft_measures,
     .figures = NATIVE_ONLY(figures),
     .reasons = raft_reasons,
     .draw = raft_generate_trial,
