@@ -11,6 +11,7 @@
 
 struct check;        /* Defined in check/checker.h. */
 struct cluster_load; /* Defined in cluster/cluster.h. */
+struct detector;     /* Defined in check/suspicions.h. */
 struct entry;        /* Defined in timeline/timeline.h. */
 struct measure;      /* Defined in check/measure_inner.h. */
 struct narrator;     /* Defined in incidents/narrator.h. */
@@ -142,6 +143,7 @@ struct subject {
     const struct checker *checker;
     const struct narrator *narrator; /* Describes the protocol's incidents. */
     const struct story *story;       /* Draws an editable run of the protocol. May be NULL. */
+    const struct detector *detector; /* Reads a failure detector's suspicions. May be NULL. */
     /* The quantities that can be measured in a run. The array ends with an entry whose name is
      * NULL. */
     const struct measure *measures;

@@ -9,6 +9,7 @@
 
 struct figure_options;
 
+extern const struct detector gossip_detector;
 extern const struct narrator gossip_narrator;
 extern const struct checker gossip_checker;
 extern const struct story gossip_story;

@@ -2,11 +2,11 @@
 #include "check/measure_inner.h"
 
 #include "base/must.h"
+#include "check/suspicions.h"
 #include "cluster/units.h"
 #include "gossip.pb-c.h"
 #include "subjects/gossip/gossip.h"
 #include "timeline/processes.h"
-#include "timeline/state_meaning.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -204,50 +204,19 @@ static void measure_redundant_transmissions(struct taking *t)
 
 /* --- Suspicions --- */
 
-struct suspicion {
-    /* The event in which the member became suspected, or 0 if it is not suspected. */
-    uint64_t since;
-};
-
-static void on_member_transition(const struct taking *t, const struct entry *e,
-                                 struct suspicion *cells)
-{
-    const Orrery__Instance *i = timeline_instance(t->source->timeline, e);
-    Orrery__Move *m = orrery__move__unpack(NULL, e->head.payload.len, e->head.payload.base);
-    if (i && m && m->machine < i->n_machines && m->of < NODES_MAX && m->of != e->node) {
-        Orrery__Means means = state_meaning(i->machines[m->machine], m->to);
-        bool doubts = means == ORRERY__MEANS__MEANS_SUSPECTED || means == ORRERY__MEANS__MEANS_GONE;
-        struct suspicion *cell = &cells[e->node * NODES_MAX + m->of];
-        if (meaning_is_about_peer(means))
-            cell->since = !doubts ? 0 : cell->since ? cell->since : e->ordinal;
-    }
-    if (m)
-        orrery__move__free_unpacked(m, NULL);
-}
-
 static void measure_suspicions(struct taking *t)
 {
     uint32_t of = taking_node(t->args[0]), by = taking_node(t->args[1]), n = 0;
-    struct suspicion *cells = must_alloc((size_t)NODES_MAX * NODES_MAX, sizeof *cells);
-    struct process_states l = read_process_states(t);
-    struct entry e;
-    for (uint64_t at = timeline_oldest(t->source->timeline); taking_step(t, &at, &e);) {
-        if (e.node == 0 || e.node >= NODES_MAX)
+    struct suspicions *m = suspicions_of_timeline(t->source->timeline, t->source->to, NULL);
+    for (size_t i = 0; i < m->n_episodes; i++) {
+        const struct episode *episode = &m->episodes[i];
+        if (episode->ended.ordinal || (by && by != episode->observer) ||
+            (of && of != episode->peer))
             continue;
-        if (e.head.body == ORRERY__EVENT__BODY_START)
-            memset(&cells[(size_t)e.node * NODES_MAX], 0, NODES_MAX * sizeof *cells);
-        else if (e.head.body == ORRERY__EVENT__BODY_MOVE)
-            on_member_transition(t, &e, cells);
+        n++;
+        taking_shows(t, episode->reached[UNTIL_SUSPECTED].ordinal);
     }
-    for (uint32_t i = 1; i < NODES_MAX; i++)
-        for (uint32_t k = 1; k < NODES_MAX; k++) {
-            uint64_t since = cells[i * NODES_MAX + k].since;
-            if (!since || !is_alive(&l, i) || (by && by != i) || (of && of != k))
-                continue;
-            n++;
-            taking_shows(t, since);
-        }
-    free(cells);
+    suspicions_free(m);
     taking_is(t, n, "%u suspected or dead verdicts remain at the end", n);
 }
 

@@ -36,6 +36,7 @@ const struct subject subject_gossip = {
     .narrator = &gossip_narrator,
     .checker = &gossip_checker,
     .story = &gossip_story,
+    .detector = &gossip_detector,
     .measures = gossip_measures,
     .figures = NATIVE_ONLY(figures),
     .reasons = gossip_reasons,

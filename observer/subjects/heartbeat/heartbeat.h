@@ -9,6 +9,7 @@
 
 struct figure_options;
 
+extern const struct detector heartbeat_detector;
 extern const struct narrator heartbeat_narrator;
 extern const struct story heartbeat_story;
 extern const struct checker heartbeat_checker;

@@ -1,194 +1,235 @@
-/* Measures the detection time and the false suspicions of failure detectors. */
+/* Measures the detection time and the false suspicions of failure detectors, including SWIM's. */
 #include "check/measure_inner.h"
 
 #include "check/checker.h"
+#include "check/suspicions.h"
 #include "heartbeat.pb-c.h"
-#include "timeline/processes.h"
-#include "timeline/state_meaning.h"
+#include "subjects/heartbeat/heartbeat.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
-enum {
-    /* Selects no specific failure detector. The node's overall decision about the peer is measured
-     * instead. */
-    DETECTOR_ANY = -1,
-    PEERS_MAX = 16384,
-    /* How many events to search backward for the detector output that caused a state change. */
-    STEP_EVENTS_MAX = 64,
-};
+enum { ARG_OF, ARG_BY, ARG_DETECTOR, ARG_STAGE };
+/* How many events to search backward for the detector output that caused a state change. */
+enum { STEP_EVENTS_MAX = 64 };
+#define NS_PER_MINUTE 60e9
 
 static const char *const detectors[] = {"fixed", "phi-accrual", "adaptive", "link", NULL};
+static const char *const stages[] = {[UNTIL_SUSPECTED] = "suspected", [UNTIL_DEAD] = "dead", NULL};
 
-static int parse_detector(const char *text)
+static bool arg_is(const struct taking *t, int arg, const char *word)
 {
-    for (int i = 0; text && detectors[i]; i++)
-        if (strcmp(detectors[i], text) == 0)
-            return i;
-    return DETECTOR_ANY;
+    return t->args[arg] && strcmp(t->args[arg], word) == 0;
 }
 
-/* Records that a node started or stopped suspecting the peer `of`. */
-struct belief {
-    uint32_t of;
-    bool suspected;
-    uint64_t silent_ns; /* How long the peer has been silent, or 0 if the event does not say. */
+/* Stands in for the node's decision with the opinion of one of the detectors that it runs. */
+struct single_detector {
+    struct detector base;
+    const struct taking *taking;
 };
 
-static bool read_detector_output(const struct taking *t, const struct entry *e, int detector,
-                                 struct belief *v)
+static Heartbeat__Opinion *unpack_opinion(const struct taking *t, const struct entry *e)
 {
     if (!taking_trace_is(t, e, "heartbeat.Opinion"))
-        return false;
-    struct bytes body = trace_body(e->head.payload);
-    Heartbeat__Opinion *o = heartbeat__opinion__unpack(NULL, body.len, body.base);
-    bool is = o && (detector == DETECTOR_ANY || (int)o->detector == detector);
-    if (is)
-        *v = (struct belief){o->peer, o->suspected != 0, o->silent_ns};
-    if (o)
-        heartbeat__opinion__free_unpacked(o, NULL);
-    return is;
+        return NULL;
+    const struct bytes body = trace_body(e->head.payload);
+    return heartbeat__opinion__unpack(NULL, body.len, body.base);
 }
 
-static bool read_peer_state_change(const struct taking *t, const struct entry *e, struct belief *v)
+static void read_opinion(struct suspicions *m, const struct entry *e, const Orrery__Start *start,
+                         const Orrery__Instance *instance)
 {
-    const Orrery__Instance *i = NULL;
-    if (e->node != 0 && e->head.body == ORRERY__EVENT__BODY_MOVE)
-        i = timeline_instance(t->source->timeline, e);
-    if (!i)
-        return false;
-    Orrery__Move *m = orrery__move__unpack(NULL, e->head.payload.len, e->head.payload.base);
-    bool is = false;
-    if (m && m->machine < i->n_machines && m->to < i->machines[m->machine]->n_states &&
-        m->from < i->machines[m->machine]->n_states) {
-        Orrery__Means to = state_meaning(i->machines[m->machine], m->to);
-        Orrery__Means from = state_meaning(i->machines[m->machine], m->from);
-        bool suspected = to == ORRERY__MEANS__MEANS_SUSPECTED && from != ORRERY__MEANS__MEANS_GONE;
-        is = suspected || to == ORRERY__MEANS__MEANS_ALIVE;
-        *v = (struct belief){.of = m->of, .suspected = suspected};
-    }
-    if (m)
-        orrery__move__free_unpacked(m, NULL);
-    return is;
+    const struct taking *t = ((const struct single_detector *)m->override)->taking;
+    Heartbeat__Opinion *o = unpack_opinion(t, e);
+    if (o && (unsigned)o->detector <= HEARTBEAT__DETECTOR__LINK &&
+        arg_is(t, ARG_DETECTOR, detectors[o->detector]))
+        suspicions_believe(m, e, o->peer, o->suspected ? OPINION_SUSPECTED : OPINION_ALIVE, 0);
+    heartbeat__opinion__free_unpacked(o, NULL);
+    if (e->head.body != ORRERY__EVENT__BODY_MOVE)
+        heartbeat_detector.read(m, e, start, instance);
 }
 
-static bool read_suspicion_change(const struct taking *t, const struct entry *e, int detector,
-                                  struct belief *v)
+/* Reads the run, and passes the model and the chosen stage to `measure`. */
+static void measure_with(struct taking *t, bool prefers_verdict,
+                         void (*measure)(struct taking *t, const struct suspicions *m,
+                                         enum detection_stage stage))
 {
-    return detector == DETECTOR_ANY ? read_peer_state_change(t, e, v)
-                                    : read_detector_output(t, e, detector, v);
-}
-
-static bool is_suspicion(const struct taking *t, const struct entry *e, uint32_t of, int detector)
-{
-    struct belief v;
-    return read_suspicion_change(t, e, detector, &v) && v.suspected && v.of == of;
+    const struct single_detector single = {{read_opinion, UNTIL_SUSPECTED}, t};
+    struct suspicions *m = suspicions_of_timeline(t->source->timeline, t->source->to,
+                                                  t->args[ARG_DETECTOR] ? &single.base : NULL);
+    if (!m->detector)
+        taking_unknown(t, "no node ran a failure detector");
+    else if (t->args[ARG_STAGE] || !prefers_verdict)
+        measure(t, m, arg_is(t, ARG_STAGE, "dead") ? UNTIL_DEAD : UNTIL_SUSPECTED);
+    else
+        measure(t, m, m->detector->verdict);
+    suspicions_free(m);
 }
 
 /* --- Detection time --- */
 
-static void measure_detection_time(struct taking *t)
+static double delay_ms(const struct detected_fault *crash, const struct notice *n,
+                       enum detection_stage stage)
 {
-    uint32_t of = taking_node(t->args[0]), by = 0, boot, watchers = 0;
-    int detector = parse_detector(t->args[2]);
-    bool all = t->args[1] && strcmp(t->args[1], "all") == 0;
-    struct entry end, e;
-    if (t->args[1] && !all && strcmp(t->args[1], "first") != 0)
-        by = taking_node(t->args[1]);
-    if (!taking_last_end(t, of, &end, &boot)) {
-        taking_unknown(t, "n%u's process did not exit", of);
-        return;
-    }
-    uint64_t crashed = end.head.mono_ns, noticed = 0, ordinal = 0;
-    uint32_t who = 0;
-    for (uint64_t at = end.ordinal + 1;
-         taking_step(t, &at, &e) && !(ordinal && !all) && !taking_spawns(&e, of);) {
-        if ((by && e.node != by) || !is_suspicion(t, &e, of, detector))
+    return notice_delay_ns(crash, n, stage) / (double)NS_PER_MS;
+}
+
+static void sample_notice(struct taking *t, const struct detected_fault *crash,
+                          const struct notice *n, enum detection_stage stage)
+{
+    const uint64_t ordinal = n->reached[stage].ordinal;
+    taking_sample(t, delay_ms(crash, n, stage), ordinal ? ordinal : crash->began.ordinal);
+}
+
+/* Reports the crash's samples, and returns the notice that `by` selects, or NULL. */
+static const struct notice *sample_crash(struct taking *t, const struct detected_fault *crash,
+                                         enum detection_stage stage)
+{
+    const uint32_t by = taking_node(t->args[ARG_BY]);
+    const double sign = arg_is(t, ARG_BY, "all") ? -1 : 1;
+    const struct notice *chosen = NULL;
+    for (size_t i = 0; i < crash->n_notices; i++) {
+        const struct notice *n = &crash->notices[i];
+        if (!notice_counts(n, stage) || (by && n->observer != by))
             continue;
-        noticed = e.head.mono_ns;
-        ordinal = e.ordinal;
-        who = e.node;
-        watchers++;
+        if (!t->args[ARG_BY])
+            sample_notice(t, crash, n, stage);
+        if (!chosen || sign * delay_ms(crash, n, stage) < sign * delay_ms(crash, chosen, stage))
+            chosen = n;
     }
-    if (!ordinal) {
-        taking_unknown(t, "no node suspected n%u after it exited", of);
-        return;
-    }
-    double ms = noticed > crashed ? (double)(noticed - crashed) / 1e6 : 0;
-    taking_shows(t, end.ordinal);
-    taking_shows(t, ordinal);
-    if (all)
-        taking_is(t, ms, "the last of %u monitors, n%u, suspected n%u %.0f ms after it exited",
-                  watchers, who, of, ms);
+    if (chosen && t->args[ARG_BY])
+        sample_notice(t, crash, chosen, stage);
+    return chosen;
+}
+
+static void describe_detection(struct taking *t, const struct detected_fault *crash,
+                               const struct notice *n, enum detection_stage stage)
+{
+    const char *verb = stage == UNTIL_DEAD ? "declared" : "suspected",
+               *dead = stage == UNTIL_DEAD ? " dead" : "";
+    const double ms = delay_ms(crash, n, stage);
+    taking_shows(t, crash->began.ordinal);
+    taking_shows(t, n->reached[stage].ordinal);
+    if (isinf(ms))
+        taking_unknown(t, "n%u never %s n%u%s after it crashed", n->observer, verb, crash->node,
+                       dead);
     else
-        taking_is(t, ms, "n%u suspected n%u %.0f ms after it exited", who, of, ms);
+        taking_is(t, ms, "n%u %s n%u%s %.0f ms after it crashed", n->observer, verb, crash->node,
+                  dead, ms);
+}
+
+static void measure_detection(struct taking *t, const struct suspicions *m,
+                              enum detection_stage stage)
+{
+    const uint32_t of = taking_node(t->args[ARG_OF]);
+    size_t crashes = 0;
+    double sum_ms = 0;
+    for (size_t i = m->n_faults; i-- > 1 && m->faults[i].began.ordinal >= taking_first(t);) {
+        const struct detected_fault *f = &m->faults[i];
+        if (f->kind != DETECTED_CRASH || (of && f->node != of))
+            continue;
+        const struct notice *n = sample_crash(t, f, stage);
+        if (n && !isinf(sum_ms))
+            describe_detection(t, f, n, stage);
+        crashes += n != NULL;
+        sum_ms += n ? delay_ms(f, n, stage) : 0;
+        if (of)
+            break;
+    }
+    if (crashes == 0)
+        taking_unknown(t, "there was no crash that a running node could have noticed");
+    else if (crashes > 1 && !isinf(sum_ms))
+        taking_is(t, sum_ms / (double)crashes, "%zu crashes were detected after %.0f ms on average",
+                  crashes, sum_ms / (double)crashes);
+}
+
+static void take_detection(struct taking *t)
+{
+    measure_with(t, true, measure_detection);
 }
 
 /* --- False suspicions --- */
 
-struct exited_nodes {
-    /* A bitmap in which a node's bit is set if its process has exited. */
-    uint8_t over[PEERS_MAX / 8];
-};
-
-static void track_exit(void *ctx, uint32_t node, enum process_change change)
+static uint64_t span_begins_ns(const struct taking *t)
 {
-    struct exited_nodes *l = ctx;
-    if (node >= PEERS_MAX || change == PROCESS_HALTED || change == PROCESS_RESUMED)
-        return;
-    uint8_t bit = (uint8_t)(1u << node % 8);
-    bool over = change == PROCESS_ENDED;
-    l->over[node / 8] = (uint8_t)(over ? l->over[node / 8] | bit : l->over[node / 8] & ~bit);
-}
-
-static bool is_alive(const struct exited_nodes *l, uint32_t node)
-{
-    return node >= PEERS_MAX || !(l->over[node / 8] >> node % 8 & 1);
-}
-
-/* Returns when the suspected peer fell silent. If `v` lacks that information, it is taken from the
- * detector's preceding Opinion event. */
-static uint64_t silent_since(const struct taking *t, const struct entry *e, const struct belief *v)
-{
-    uint64_t silent = v->silent_ns, now = e->head.mono_ns;
-    struct entry before;
-    struct belief said;
-    for (uint64_t i = 1; silent == 0 && i < e->ordinal && i <= STEP_EVENTS_MAX; i++)
-        if (timeline_get(t->source->timeline, e->ordinal - i, &before) && before.node == e->node &&
-            read_detector_output(t, &before, DETECTOR_ANY, &said) && said.of == v->of &&
-            said.suspected)
-            silent = said.silent_ns;
-    return now > silent ? now - silent : 0;
-}
-
-/* Counts how often a live process was suspected. A suspicion is ignored if the process fell silent
- * before the measured interval began. */
-static void measure_false_suspicions(struct taking *t)
-{
-    uint32_t of = taking_node(t->args[0]), by = taking_node(t->args[1]);
-    int detector = parse_detector(t->args[2]);
-    struct exited_nodes known = {0};
-    struct belief v;
     struct entry e;
-    uint64_t n = 0, since = 0;
-    bool began = false;
-    for (uint64_t at = taking_first(t); taking_step(t, &at, &e);) {
-        if (!began)
-            since = e.head.mono_ns;
-        began = true;
-        process_each_change(&e, track_exit, &known);
-        if ((by && e.node != by) || !read_suspicion_change(t, &e, detector, &v) || !v.suspected ||
-            (of && v.of != of) || !is_alive(&known, v.of) || silent_since(t, &e, &v) < since)
+    uint64_t at = taking_first(t);
+    return taking_step(t, &at, &e) ? e.head.mono_ns : UINT64_MAX;
+}
+
+/* Returns when the peer fell silent, as the latest Opinion event reports it. */
+static uint64_t silent_since_ns(const struct taking *t, const struct episode *episode)
+{
+    const struct moment began = episode->reached[UNTIL_SUSPECTED];
+    uint64_t silent_ns = 0;
+    struct entry e;
+    for (uint64_t i = 0; silent_ns == 0 && i < began.ordinal && i <= STEP_EVENTS_MAX; i++) {
+        if (!timeline_get(t->source->timeline, began.ordinal - i, &e) ||
+            e.node != episode->observer)
+            continue;
+        Heartbeat__Opinion *o = unpack_opinion(t, &e);
+        silent_ns = o && o->peer == episode->peer && o->suspected ? o->silent_ns : 0;
+        heartbeat__opinion__free_unpacked(o, NULL);
+    }
+    return began.ns > silent_ns ? began.ns - silent_ns : 0;
+}
+
+/* A mistake belongs to an earlier span if the peer fell silent before this one. */
+static uint64_t count_mistakes(struct taking *t, const struct suspicions *m,
+                               enum detection_stage stage)
+{
+    const uint32_t of = taking_node(t->args[ARG_OF]), by = taking_node(t->args[ARG_BY]);
+    const uint64_t first = taking_first(t), since_ns = span_begins_ns(t);
+    const bool is_whole_run = first == timeline_oldest(t->source->timeline);
+    uint64_t n = 0;
+    for (size_t i = 0; i < m->n_episodes; i++) {
+        const struct episode *episode = &m->episodes[i];
+        if (!episode->is_false[stage] || episode->reached[stage].ordinal < first ||
+            (of && episode->peer != of) || (by && episode->observer != by) ||
+            (!is_whole_run && silent_since_ns(t, episode) < since_ns))
             continue;
         n++;
-        taking_shows(t, e.ordinal);
+        taking_shows(t, episode->reached[stage].ordinal);
     }
-    const char *times = n == 1 ? "" : "s";
-    if (of)
-        taking_is(t, (double)n, "n%u was suspected %" PRIu64 " time%s while its process was alive",
-                  of, n, times);
+    return n;
+}
+
+static const char *name_mistakes(enum detection_stage stage, uint64_t n)
+{
+    if (stage == UNTIL_DEAD)
+        return n == 1 ? "false declaration of death" : "false declarations of death";
+    return n == 1 ? "false suspicion" : "false suspicions";
+}
+
+static void measure_mistakes(struct taking *t, const struct suspicions *m,
+                             enum detection_stage stage)
+{
+    const uint64_t n = count_mistakes(t, m, stage);
+    taking_is(t, (double)n, "there %s %" PRIu64 " %s", n == 1 ? "was" : "were", n,
+              name_mistakes(stage, n));
+}
+
+static void measure_mistake_rate(struct taking *t, const struct suspicions *m,
+                                 enum detection_stage stage)
+{
+    const uint64_t n = count_mistakes(t, m, stage);
+    const double span_ns = (double)m->now_ns - (double)span_begins_ns(t);
+    if (span_ns <= 0)
+        taking_unknown(t, "no time passed");
     else
-        taking_is(t, (double)n, "live processes were suspected %" PRIu64 " time%s", n, times);
+        taking_is(t, (double)n * NS_PER_MINUTE / span_ns, "there %s %" PRIu64 " %s in %.1f s",
+                  n == 1 ? "was" : "were", n, name_mistakes(stage, n), span_ns / (double)NS_PER_S);
+}
+
+static void take_mistakes(struct taking *t)
+{
+    measure_with(t, false, measure_mistakes);
+}
+
+static void take_mistake_rate(struct taking *t)
+{
+    measure_with(t, true, measure_mistake_rate);
 }
 
 /* --- Gaps between heartbeats --- */
@@ -223,19 +264,34 @@ static void measure_longest_heartbeat_gap(struct taking *t)
 const struct measure heartbeat_measures[] = {
     {"detection",
      "ms",
-     {{"of", 'n', true, NULL}, {"by", 'w', false, NULL}, {"detector", 'o', false, detectors}},
-     measure_detection_time,
+     {{"of", 'n', false, NULL},
+      {"by", 'w', false, NULL},
+      {"detector", 'o', false, detectors},
+      {"stage", 'o', false, stages}},
+     take_detection,
      OF_THE_SPAN,
-     "the time from a process's exit until it is suspected: by the first node, by the last "
-     "(by=all) or by a given node; with detector, according to that detector"},
+     "the time from a crash until the first node, the last (by=all) or a given node suspects it, "
+     "or with gossip declares it dead; without of, the mean of all crashes; without by, each node "
+     "that stayed running gives a sample"},
     {"mistakes",
      "",
-     {{"of", 'n', false, NULL}, {"by", 'n', false, NULL}, {"detector", 'o', false, detectors}},
-     measure_false_suspicions,
+     {{"of", 'n', false, NULL},
+      {"by", 'n', false, NULL},
+      {"detector", 'o', false, detectors},
+      {"stage", 'o', false, stages}},
+     take_mistakes,
      OF_THE_SPAN,
-     "the number of times that a live node was suspected, for silences that began in the span; of "
-     "and by default to any node; with detector, according to that detector even if it was not the "
-     "deciding one"},
+     "the number of false suspicions, for silences that began in the span; with detector, "
+     "according to that detector even if it was not the deciding one"},
+    {"mistakes-per-minute",
+     "",
+     {{"of", 'n', false, NULL},
+      {"by", 'n', false, NULL},
+      {"detector", 'o', false, detectors},
+      {"stage", 'o', false, stages}},
+     take_mistake_rate,
+     OF_THE_SPAN,
+     "the rate of false suspicions, or with gossip of false declarations of death"},
     {"silence",
      "ms",
      {{"of", 'n', true, NULL}, {"by", 'n', true, NULL}},

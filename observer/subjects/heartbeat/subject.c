@@ -22,6 +22,7 @@ const struct subject subject_heartbeat = {
     .narrator = &heartbeat_narrator,
     .story = &heartbeat_story,
     .checker = &heartbeat_checker,
+    .detector = &heartbeat_detector,
     .measures = heartbeat_measures,
     .figures = NATIVE_ONLY(figures),
     .reasons = heartbeat_reasons,

@@ -91,11 +91,12 @@ static void trace(struct story *s, uint32_t node, uint32_t type, const ProtobufC
     ingest(s, node, &e);
 }
 
-static void opinion(struct story *s, uint32_t node, uint32_t peer, bool suspected)
+static void opinion_of(struct story *s, uint32_t node, uint32_t peer, Heartbeat__Detector detector,
+                       bool suspected)
 {
     Heartbeat__Opinion o = HEARTBEAT__OPINION__INIT;
     o.peer = peer;
-    o.detector = HEARTBEAT__DETECTOR__PHI_ACCRUAL;
+    o.detector = detector;
     o.suspected = suspected;
     trace(s, node, TYPE_OPINION, &o.base);
 }
@@ -209,7 +210,7 @@ static void detection(void **state)
     ends(&s, 3, 0);
     assert_false(measured(&s, "detection of=n3").known);
     s.at_ms = 1200;
-    opinion(&s, 1, 3, true);
+    opinion_of(&s, 1, 3, HEARTBEAT__DETECTOR__PHI_ACCRUAL, true);
     s.at_ms = 1500;
     moves(&s, 1, 3, 0, 1);
     s.at_ms = 1700;
@@ -217,6 +218,9 @@ static void detection(void **state)
     s.at_ms = 9000;
     moves(&s, 2, 3, 1, 2); /* Dead: it was suspected before. */
     is(&s, "detection of=n3", 500);
+    is(&s, "detection", 500);
+    is(&s, "detection stage=dead", 8000);
+    assert_false(measured(&s, "detection by=all stage=dead").known);
     is(&s, "detection of=n3 by=first", 500);
     is(&s, "detection of=n3 by=n2", 700);
     is(&s, "detection of=n3 by=all", 700);
@@ -239,7 +243,7 @@ static void mistakes(void **state)
     moves(&s, 1, 2, 1, 0);
     moves(&s, 3, 2, 0, 1);
     moves(&s, 3, 1, 0, 1); /* Of another one. */
-    opinion(&s, 1, 2, true);
+    opinion_of(&s, 1, 2, HEARTBEAT__DETECTOR__PHI_ACCRUAL, true);
     ends(&s, 2, 0);
     s.at_ms = 20;
     moves(&s, 1, 2, 0, 1); /* No mistake any more. */
@@ -263,6 +267,8 @@ static void mistakes_of_earlier_silences(void **state)
     is(&s, "mistakes of=n2 detector=fixed", 0);
     is(&s, "mistakes of=n2", 0);
     s.at_ms = 3000;
+    opinion_of(&s, 1, 2, HEARTBEAT__DETECTOR__FIXED, false);
+    moves(&s, 1, 2, 1, 0);
     opinion_after(&s, 1, 2, 800);
     moves(&s, 1, 2, 0, 1);
     opinion_after(&s, 1, 3, 900);
@@ -443,7 +449,8 @@ static void texts(void **state)
     assert_true(measure_read("detection of=n3 by=all", NULL, NULL, why, sizeof why));
     assert_false(measure_read("detecton of=n3", NULL, NULL, why, sizeof why));
     assert_non_null(strstr(why, "did you mean detection?"));
-    assert_false(measure_read("detection", NULL, NULL, why, sizeof why));
+    assert_true(measure_read("detection", NULL, NULL, why, sizeof why));
+    assert_false(measure_read("silence", NULL, NULL, why, sizeof why));
     assert_non_null(strstr(why, "needs of="));
     assert_false(measure_read("detection of=3x", NULL, NULL, why, sizeof why));
     assert_false(measure_read("detection of=n3 on=n1", NULL, NULL, why, sizeof why));
