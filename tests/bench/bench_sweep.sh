@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The time that the README's sweep needs: 600 runs of 30 gossip nodes, each 60 s long.
+# The time that a sweep needs for 600 runs of 30 gossip nodes, each 60 s long.
 set -euo pipefail
 seeds=100
 [ -z "${ORRERY_BENCH_QUICK:-}" ] || seeds=10

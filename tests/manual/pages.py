@@ -79,6 +79,15 @@ def open_first_lab(reader):
     reader.notes["lab"] = reader.status()["run"]
 
 
+def copy_examples(reader):
+    shutil.copytree(f"{reader.root}/examples", f"{reader.folder}/examples")
+
+
+def save_script(reader):
+    with open(f"{reader.root}/docs/simulator.md", encoding="utf-8") as page:
+        reader.write("flaky.txt", re.search(r"^```\n(var: .*?)^```", page.read(), re.M | re.S)[1])
+
+
 def only_first_lab_runs(reader):
     return [run["run"] for run in reader.json("runs")] == [reader.notes["lab"]]
 
@@ -216,6 +225,8 @@ PAGES = {
         Step("./orrery why", r"(?s)You killed.*became the leader"),
         does("./orrery end", only_first_lab_runs),
         opens("./orrery run heartbeat"),
+        Step("./orrery sweep heartbeat --nodes 8 --script examples/flaky.txt --vary timeout_ms=600,1000,1400,1800 --vary pause=800ms,1200ms "
+             "--seeds 10 --svg sweep.svg", "mistakes-per-minute", before=copy_examples, then=written("sweep.svg", "pause=1200ms")),
     ],
     "docs/own-node.md": [
         NEW_BROADCAST,
@@ -331,6 +342,9 @@ PAGES = {
         Step("./orrery sim heartbeat --seeds 50", "50 seeds, 0 failed"),
         Step("./orrery sim raft --seeds 20", "20 seeds, 0 failed"),
         Step("./orrery sim kv --seed 7", HASH, then=lambda reader: reader.run("./orrery sim kv --seed 7")[1] == reader.output),
+        Step("./orrery sandbox gossip --nodes 8 --script flaky.txt --sim --seed 7 --headless", "for 50 s", before=save_script),
+        Step("./orrery sweep gossip --nodes 8 --script flaky.txt --vary suspicion=1,3 --vary pause=800ms,3s --seeds 5 --csv flaky.csv",
+             r"(?s)detection.*3 +3s +35 +0 ", then=written("flaky.csv", "mistakes-per-minute")),
         Step("./orrery sim kv --seeds 50 --first --bug no-checksum", r"orrery sim kv --seed \d+", 1),
         Step("./orrery explore raft --bug vote-not-persisted", r"(?s)forgot an earlier vote.*power", 1,
              then=named_recording_fails),

@@ -13,7 +13,8 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 ORRERY = os.path.abspath(sys.argv.pop(1))
-ECHO = f"-- {sys.executable} -B {Path(__file__).resolve().parents[1] / 'programs/echo.py'}"
+ROOT = Path(__file__).resolve().parents[2]
+ECHO = f"-- {sys.executable} -B {ROOT}/tests/programs/echo.py"
 FAULTS = """var: pause=800ms
 0s     link all all --loss 2%   # A comment
 1.5s   pause n3 --for $pause
@@ -139,7 +140,7 @@ class Sweeps(Case):
         self.write("1s kill leader\nduration: 2s\n")
         row, = self.sweep("raft --seeds 5")["rows"]
         self.orrery(row["worst_run"].removeprefix("orrery ") + " --record a.orr")
-        self.orrery("export a.orr --to script -o s.txt")
+        self.write(self.orrery("export a.orr --to script -o -").stdout)
         again, = self.sweep("""--seeds 1 --measure "between a=exit b='raft.Elected term>1'" """)["rows"]
         self.assertEqual((row["measure"], row["samples"], row["p99"]), ("leaderless", 5, again["median"]))
 
@@ -148,6 +149,11 @@ class Sweeps(Case):
         row = self.sweep("heartbeat --seeds 3 --measure 'detection by=first'")["rows"][0]
         self.assertEqual((row["samples"], row["never"], row["p95"]), (6, 3, "never"))
         self.assertLess(row["median"], 1001)
+
+    def test_gossip_first_suspects_when_the_swim_paper_expects(self):
+        self.write((ROOT / "examples/swim.txt").read_text())
+        row, = self.sweep("--nodes 32 --seeds 150 --measure 'detection by=first stage=suspected'")["rows"]
+        self.assertAlmostEqual(row["mean"], 1582, delta=200)  # The standard error is 75 ms.
 
     def test_the_default_duration_outlasts_a_long_timeout(self):
         self.write("1s kill n2\n")

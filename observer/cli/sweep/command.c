@@ -170,16 +170,16 @@ static bool add_measure(struct sweep *s, const char *text)
 
 static bool choose_measures(struct sweep *s)
 {
-    static const char *const usual[] = {"detection", "mistakes-per-minute", "leaderless"};
     const char *protocol = s->rows->script.protocol;
     const struct subject *subject = subject_find(protocol);
     for (size_t i = 0; i < given.measures.n; i++)
         if (!add_measure(s, given.measures.items[i]))
             return false;
-    for (size_t i = 0; !given.measures.n && subject && i < sizeof usual / sizeof *usual; i++)
-        for (const struct measure *m = subject->measures; m && m->name; m++)
-            if (strcmp(m->name, usual[i]) == 0 && !add_measure(s, usual[i]))
-                return false;
+    if (!s->n_measures && subject && subject->detector)
+        return add_measure(s, "detection") && add_measure(s, "mistakes-per-minute");
+    for (const struct measure *m = subject ? subject->measures : NULL; m && m->name; m++)
+        if (!s->n_measures && strcmp(m->name, "leaderless") == 0)
+            return add_measure(s, m->name);
     return s->n_measures > 0 ||
            refuse(wrap_format("%s has no default measure, so add --measure; 'orrery labs reference "
                               "%s' lists the measures"),
