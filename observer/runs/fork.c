@@ -122,7 +122,7 @@ static void write_line(struct fork *f, const Orrery__Fork *fork, const struct or
         buf_printf(&f->line, " --at e%llu", (unsigned long long)fork->event);
     else
         buf_printf(&f->line, " --at %.6fs", (double)fork->at_ns / 1e9);
-    if (*fork->line) { /* One value can hold several commands, each on its own line. */
+    if (*fork->line) {
         buf_printf(&f->line, " --command ");
         word_quote(fork->line, &f->line);
     }

@@ -67,6 +67,10 @@ class Scripts(Case):
         self.orrery("sandbox heartbeat --sim --seed 7 --script s.txt --var pause=1.25ms --for 4s --record a.orr")
         self.assertEqual(self.commands("a.orr"), ["0ms link all all --loss 2%", "1.5s pause n3 --for 1.25ms", "3.0005s kill n2"])
 
+    def test_a_command_at_time_zero_reaches_the_protocol(self):
+        self.write("0s do n1 tell hello\nduration: 2s\n")
+        self.assertEqual(self.sweep("gossip --seeds 1 --measure spread")["rows"][0]["samples"], 1)
+
     def test_a_sandbox_repeats_without_a_setup(self):
         self.write(FAULTS + "2s ask n1 SET '$x' '# y'\n0s break n1 --at 'receive from=3' --skip 9\n")
         for cluster in ("raft --slow --set heartbeat_ms=40", "twopc --set teller.most=20"):

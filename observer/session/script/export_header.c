@@ -61,6 +61,7 @@ static bool describe_from_starts(struct timeline *t, Orrery__SimulatedCluster *m
 {
     const Orrery__RunInfo *info = timeline_info(t);
     const Orrery__Start *firsts[CLUSTER_GROUPS_MAX];
+    m->n_groups = 0;
     m->groups = must_alloc(CLUSTER_GROUPS_MAX, sizeof *m->groups);
     for (uint32_t node = 1; node <= info->nodes; node++) {
         const Orrery__Start *start = first_start(t, node);

@@ -1,8 +1,10 @@
 #include "session/script/play.h"
 
 #include "base/must.h"
+#include "cluster/command.h"
 #include "session/session_internal.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -31,14 +33,25 @@ uint64_t scripted_next_stop(const struct session *s)
     return stop > now ? stop : now;
 }
 
-/* A command such as `0s break n1 ...` needs what the nodes report when they start, so it waits for
- * that. Other commands do not, because a recorded run may have given them earlier. */
+/* A node that is still starting would drop such a command. */
+static bool addresses_protocol(const char *command)
+{
+    char verb[16];
+    (void)snprintf(verb, sizeof verb, "%.*s", (int)strcspn(command, " \t"), command);
+    const char *name = command_original(verb);
+    return strcmp(name, "do") == 0 || strcmp(name, "ask") == 0 || strcmp(name, "set") == 0;
+}
+
+/* Returns false if the command must wait until the nodes have started. Most faults need not, and
+ * a trial of `orrery sim` waits for nothing. */
 static bool give_step(struct session *s, const struct run_script_step *step)
 {
     struct run_script_player *p = s->player;
     const uint64_t given = s->commands;
     char why[600];
     uint64_t seq;
+    if (!s->told_ready && !s->options.world && addresses_protocol(step->command))
+        return false;
     if (session_act(s, step->command, NULL, &seq, why, sizeof why) == 0)
         return true;
     if (!s->told_ready && s->commands == given)

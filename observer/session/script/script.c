@@ -271,9 +271,6 @@ static bool read_step(struct parser *p, const char *time, const char *command)
 
 static bool read_line(struct parser *p, struct bytes text)
 {
-    if (memchr(text.base, 0, text.len))
-        return refuse(p, "this is not a text file; to turn a recording into a script, export it "
-                         "with --to script");
     struct buf raw = {0}, line = {0};
     buf_append(&raw, text);
     buf_append(&raw, bytes_of("", 1));
@@ -294,6 +291,11 @@ static bool read_line(struct parser *p, struct bytes text)
 
 static bool read_lines(struct parser *p, struct bytes text)
 {
+    if (text.len > 0 && memchr(text.base, 0, text.len)) {
+        p->line = 1;
+        return refuse(p, "this is not a text file; to turn a recording into a script, export it "
+                         "with --to script");
+    }
     for (size_t at = 0, end; at < text.len; at = end + 1) {
         for (end = at; end < text.len && text.base[end] != '\n' && text.base[end] != '\r';)
             end++;
