@@ -10,6 +10,7 @@
 #include "base/check.h"
 #include "base/now.h"
 #include "cli/cluster/disk_folder.h"
+#include "cli/cluster/sandbox_ports.h"
 #include "cli/programs/try_sandbox.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -20,7 +21,6 @@
 #include "session/sandbox.h"
 #include "session/script/play.h"
 #include "sim/world/settings.h"
-#include "timeline/schema/text.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -173,30 +173,6 @@ static bool draw(struct sandbox *b, char *why, size_t why_size)
     return true;
 }
 
-static void say_as_json(struct sandbox *b)
-{
-    struct cluster *c = session_cluster(b->session);
-    struct cluster_node n;
-    printf("{\"run\":\"%s\",\"protocol\":\"%s\",\"seed\":%llu,\"simulated\":%s,\"nodes\":[",
-           session_name(b->session), b->protocol, (unsigned long long)session_seed(b->session),
-           given.sim ? "true" : "false");
-    for (uint32_t i = 1; i <= c->ops->nodes(c); i++)
-        if (c->ops->node(c, i, &n))
-            printf("%s{\"name\":\"%s\",\"pid\":%d,\"state\":\"%s\",\"client_port\":%u}",
-                   i > 1 ? "," : "", n.name, n.pid, node_state_name(n.state), n.client_port);
-    printf("],\"recording\":");
-    text_json_print(session_recording(b->session));
-    puts("}");
-}
-
-static void say_ports(struct cluster *c)
-{
-    struct cluster_node n;
-    for (uint32_t i = 1; i <= c->ops->nodes(c) && i <= 16; i++)
-        if (c->ops->node(c, i, &n) && n.client_port)
-            printf("  %s serves clients: %s\n", n.name, cli_clean(n.client_line));
-}
-
 static void say_what_runs(struct sandbox *b)
 {
     struct cluster *c = session_cluster(b->session);
@@ -204,7 +180,7 @@ static void say_what_runs(struct sandbox *b)
     printf("%s: %s on %u node%s%s, seed %llu\n", session_name(b->session),
            timeline_info(session_timeline(b->session))->protocol, nodes, nodes == 1 ? "" : "s",
            given.sim ? " in the simulator" : "", (unsigned long long)session_seed(b->session));
-    say_ports(c);
+    sandbox_print_ports(c);
     const Orrery__RunInfo *info = timeline_info(session_timeline(b->session));
     if (info->base_latency_ns)
         printf("  base latency: %g ms\n", (double)info->base_latency_ns / 1e6);
@@ -236,34 +212,12 @@ static void warn_about_piped_input(struct sandbox *b)
                 "as in 'orrery kill n2'");
 }
 
-/* A node whose port is taken listens on another one, which is not what the user asked for. */
-static bool has_chosen_ports(struct sandbox *b)
-{
-    struct cluster *c = session_cluster(b->session);
-    struct cluster_node n;
-    bool serves = false;
-    for (uint32_t i = 1; i <= c->ops->nodes(c); i++) {
-        uint64_t wanted = given.client_port + i - 1;
-        if (!c->ops->node(c, i, &n) || !n.client_port)
-            continue;
-        serves = true;
-        if (n.client_port == wanted)
-            continue;
-        snprintf(b->failure, sizeof b->failure,
-                 "%s cannot use port %llu, which is %s; choose another --client-port", n.name,
-                 (unsigned long long)wanted, wanted > UINT16_MAX ? "too high" : "already in use");
-        return false;
-    }
-    if (!serves)
-        snprintf(b->failure, sizeof b->failure,
-                 "%s serves no Redis or Kafka clients, so remove --client-port", b->protocol);
-    return serves;
-}
-
 static void ready(void *ctx, bool up, const char *sentence)
 {
     struct sandbox *b = ctx;
-    b->up = up && (!given.client_port || has_chosen_ports(b));
+    b->up =
+        up && (!given.client_port || sandbox_has_ports(b->session, b->protocol, given.client_port,
+                                                       b->failure, sizeof b->failure));
     if (!up)
         snprintf(b->failure, sizeof b->failure, "%s", sentence);
     if (!b->up) {
@@ -283,7 +237,7 @@ static void ready(void *ctx, bool up, const char *sentence)
     if (*sentence)
         cli_fail(0, "%s", sentence);
     if (given.json)
-        say_as_json(b);
+        sandbox_print_json(b->session, b->protocol, given.sim);
     else
         say_what_runs(b);
     fflush(stdout);
