@@ -30,7 +30,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             CHECK(script.steps[i].ns <=
                   (i + 1 < script.n_steps ? script.steps[i + 1].ns : script.duration_ns));
         (void)run_script_check_for_program(&script, 3, why, sizeof why);
-        if (script.protocol && is_small(&script, why, sizeof why))
+        /* Starting a cluster is slow under a sanitizer, so only some inputs do it. */
+        if (size % 8 == 0 && script.protocol && is_small(&script, why, sizeof why))
             (void)run_script_check(&script, why, sizeof why);
     } else {
         CHECK(strncmp(why, "fuzz:", 5) == 0);

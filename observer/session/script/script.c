@@ -389,7 +389,9 @@ bool run_script_parse(struct run_script *script, const char *path, struct bytes 
 {
     struct parser p = {
         .script = script, .n_flag_items = flags->n_items, .why = why, .why_size = why_size};
-    *script = (struct run_script){.path = path};
+    *script = (struct run_script){.path = path,
+                                  .items = must_alloc(1, sizeof *script->items),
+                                  .steps = must_alloc(1, sizeof *script->steps)};
     for (size_t i = 0; i < flags->n_items; i++)
         if (!add_item(&p, flags->items[i].kind, flags->items[i].text))
             return false;
