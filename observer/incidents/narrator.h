@@ -37,6 +37,7 @@ enum {
 };
 
 struct excused_harm; /* Defined in check/check.h. */
+struct suspicions;   /* Defined in check/suspicions.h. */
 
 struct trace_handler {
     const ProtobufCMessageDescriptor *type;
@@ -236,6 +237,7 @@ struct tracker {
     struct tracked_node nodes[NODE_SET_SIZE];
     /* The state of each link, indexed by [sender][receiver]. Index 0 stands for the clients. */
     struct tracked_link links[NODE_SET_SIZE][NODE_SET_SIZE];
+    struct suspicions *suspicions; /* It has already read the current event. */
 
     /* The remaining members are internal to the tracker. Narrators must not use them. */
     const struct narrator *narrator;

@@ -3,6 +3,7 @@
 
 #include "base/must.h"
 #include "incidents/checking.h"
+#include "incidents/detection.h"
 #include "registry/subject.h"
 
 #include <stdlib.h>
@@ -23,6 +24,8 @@ struct tracker *incidents_new(struct timeline *timeline, unsigned flags)
     t->timeline = timeline;
     t->narrator = &no_narrator;
     t->claims = must_alloc(INCIDENT_CLAIMS_MAX, sizeof *t->claims);
+    t->suspicions = suspicions_new();
+    t->suspicions->forgets = true;
     t->next_event = t->revision = 1;
     arena_init(&t->arena, ARENA_SIZE);
     const Orrery__SimulatedCluster *simulation = timeline_info(timeline)->cluster;
@@ -50,6 +53,7 @@ void incidents_free(struct tracker *t)
     for (size_t i = 0; i < t->n_incidents; i++)
         incident_free(t->incidents[i]);
     violations_free(t->violations);
+    suspicions_free(t->suspicions);
     faults_free(&t->faults);
     ledger_free(&t->ledger);
     arena_free(&t->arena);
@@ -249,6 +253,8 @@ static void dispatch_node_event(struct tracker *t, const struct entry *e)
     }
     if (n->serving)
         requests_add_caused_event(t, e);
+    if (t->mixed)
+        detection_narrate(t);
     if (body == BODY(VIEW) && t->narrator->view && e->head.instance == 1 &&
         set_has(t->members, e->node))
         t->narrator->view(t, e);
@@ -296,6 +302,9 @@ static void dispatch_event(struct tracker *t, struct entry *e)
         violations_check(t, e);
     if (e->head.body != BODY(VIEW))
         copy_event_bytes(t, e);
+    /* Most runs have no failure detector, and should not pay for looking up each event's Start. */
+    if (e->node == 0 || e->head.body == BODY(START) || t->suspicions->detector)
+        suspicions_read(t->suspicions, e, timeline_start_of(t->timeline, e->node, e->boot));
     if (e->node == 0 && !t->shutting_down)
         dispatch_observer_event(t, e);
     else if (t->now.node && !t->oversized && !t->shutting_down)

@@ -2,6 +2,7 @@
 #include "incidents/internal.h"
 
 #include "base/check.h"
+#include "incidents/detection.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -447,6 +448,7 @@ Orrery__Incidents *incidents_condition(struct tracker *t)
     uint64_t newest = timeline_newest(t->timeline);
     struct clause limit = tracker_describe_limit(t, newest);
     message.condition = limit.text;
+    message.suspicions = t->next_event > newest ? detection_report(t) : NULL;
     if (!t->oversized && t->next_event > newest) {
         condition_assess(t, 0, &t->condition);
         put_condition(t, &message);
@@ -511,6 +513,7 @@ Orrery__Incidents *incidents_changes_since(struct tracker *t, uint64_t *revision
     summary.unlisted_failures = (double)t->unlisted.failed;
     summary.discarded = (double)t->discarded;
     put_condition(t, &summary);
+    summary.suspicions = detection_report(t);
     t->revision += repack_and_detect_change(&t->summary, &summary.base, bytes_str(""));
     arena_clear(&t->arena);
     buf_append(&packed, buf_bytes(&t->summary));

@@ -104,7 +104,8 @@ class Run:
             if update.retained:
                 merged = {**shown, **{x.id: x for x in update.incidents}}
                 shown = {number: merged[number] for number in update.retained}
-            self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown))
+            suspicions = update.suspicions or (self.looks[-1].suspicions if self.looks else Record())
+            self.looks.append(Record(ns=ns, ordinal=newest, incidents=shown, suspicions=suspicions))
             if newest > EVENTS_MAX:
                 break
 

@@ -135,7 +135,7 @@ static void faults_excuse_their_effects(void **state)
     expect((struct play){"kv", {{"disk n1 --full", 100}, {"ask n1 SET z 1", 1000}}},
            "lives/survival", "1 process exited, which is allowed because a disk fault *");
     expect((struct play){"heartbeat", {{"pause n2", 5000}, {"resume n2", 3000}}},
-           "heartbeat/accuracy", "* of live nodes occurred, which is allowed *");
+           "heartbeat/accuracy", "* false suspicions occurred, which is allowed *");
     expect((struct play){"eventual",
                          {{"cut n1/others", 100}, {"ask n1 SET z 1", 500}, {"remove n1", 2000}}},
            "eventual/heard", "* missing from every running replica, which is allowed *");

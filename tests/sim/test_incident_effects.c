@@ -192,7 +192,8 @@ static void a_status_promises_only_what_can_happen(void **state)
     (void)state;
     STORY("gossip", {0}, {{"kill n1,n2,n3", 500}}, "killed", .expected = "n4 has no peer left",
           .nodes = 4);
-    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "resumed", "the pause");
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 2000}}, "resumed", "the pause");
+    STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "resumed", "only paused");
     STORY("heartbeat", {0}, {{"pause all", 5000}, {"resume n1", 5000}}, "paused",
           .forbidden = "recovered later");
     STORY("raft", {0},

@@ -4,6 +4,7 @@
 #include "cli/common/client.h"
 
 #include "cli/classroom/string_list.h"
+#include "cli/cluster/suspicions.h"
 #include "cluster/progress.h"
 #include "cluster/wrap.h"
 #include "viewers/narration.h"
@@ -102,6 +103,10 @@ static struct unchecked check_timeline_in_steps(struct timeline *t, struct strin
         if (from)
             show_progress(from, timeline_newest(t));
     }
+    Orrery__Incidents *last = incidents_condition(tracker);
+    progress_clear();
+    suspicions_print(last->suspicions);
+    orrery__incidents__free_unpacked(last, NULL);
     struct unchecked unchecked = incidents_unchecked(tracker);
     incidents_free(tracker);
     return unchecked;
@@ -142,8 +147,10 @@ static void report_checks(const Orrery__Status *status, const Orrery__Incidents 
         check_recording(status, &reported);
     } else if (!report) {
         wrap_printf("The events from e1 on were not checked, because the run has no recording.\n");
-    } else if (*report->unchecked) {
-        wrap_printf("Note: %s.\n", cli_clean(report->unchecked));
+    } else {
+        suspicions_print(report->suspicions);
+        if (*report->unchecked)
+            wrap_printf("Note: %s.\n", cli_clean(report->unchecked));
     }
     strings_free(&reported);
 }

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "cli/cluster/link_summary.h"
+#include "cli/cluster/suspicions.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
 #include "timeline/program_names.h"
@@ -96,6 +97,7 @@ static void print_condition_json(const Orrery__Incidents *now)
     }
     text_json_print(now->condition);
     printf("]");
+    suspicions_print_json(now->suspicions);
 }
 
 static void status_json(const Orrery__Status *s, const Orrery__Incidents *now)
@@ -308,6 +310,7 @@ static bool print_status(struct client *client)
         if (now)
             print_condition(now);
         status_text(reply->status);
+        suspicions_print(now ? now->suspicions : NULL);
     }
     orrery__tell__free_unpacked(condition, NULL);
     orrery__tell__free_unpacked(reply, NULL);

@@ -11,6 +11,7 @@
 #include "base/now.h"
 #include "cli/cluster/disk_folder.h"
 #include "cli/cluster/sandbox_ports.h"
+#include "cli/cluster/suspicions.h"
 #include "cli/programs/try_sandbox.h"
 #include "cluster/units.h"
 #include "cluster/wrap.h"
@@ -456,6 +457,7 @@ static int run(struct sandbox *b, struct session_options *options)
     else if (!b->up)
         cli_fail(0, "the run ended before all of its nodes had started");
     else if (!given.json && session_recording(b->session)[0]) {
+        suspicions_print_recorded(session_recording(b->session));
         printf("%s ended. ", session_name(b->session));
         cli_say_recorded(session_recording(b->session));
     }

@@ -276,10 +276,11 @@ static const struct invariant invariants[] = {
 static void poll_convergence(struct gossip_check *g)
 {
     g->next_poll_at = g->check->now + 50 * NS_PER_MS;
-    if (g->checked_at != g->quiet_at)
+    if (g->checked_at != g->quiet_at && !g->has_ended)
         gossip_check_convergence(g);
     if (g->check->shutting_down)
         gossip_explain_untested_agreement(g);
+    g->has_ended = g->check->shutting_down;
 }
 
 static void on_event(void *checker, const struct entry *e, int trace)
@@ -317,7 +318,8 @@ static void finish_checks(void *checker)
     struct gossip_check *g = checker;
     if (!g->seen)
         return;
-    gossip_check_convergence(g);
+    if (!g->has_ended)
+        gossip_check_convergence(g);
     gossip_explain_untested_agreement(g);
     for (int i = 0; invariants[i].name; i++) {
         struct finding *f = check_find(g->check, "gossip", invariants[i].name);

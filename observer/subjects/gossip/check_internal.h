@@ -68,6 +68,7 @@ struct gossip_check {
     struct gossip_node nodes[NODES_TRACKED + 1];
     bool seen;
     bool too_many;
+    bool has_ended;    /* The run is shutting down, so the exits that follow lose nothing. */
     uint64_t quiet_at; /* The time of the latest fault or other disturbance. */
     /* The value of `quiet_at` at the last convergence check, so that each quiet period is checked
      * only once. */

@@ -94,10 +94,33 @@ static void check_suspicion_timeout(struct gossip_check *g, uint32_t node, const
                        node, b->about, stood, least);
 }
 
+/* A verdict about an earlier generation concerns a process that did crash. */
+static void count_mistakes(struct gossip_check *g, uint32_t node, const Gossip__Belief *b)
+{
+    static const struct excuse suspicions = {"false suspicion occurred",
+                                             "false suspicions occurred",
+                                             "a probe cannot tell a late reply from a crash"};
+    static const struct excuse deaths = {"false declaration of death occurred",
+                                         "false declarations of death occurred",
+                                         "a refutation may come too late"};
+    const struct member_record *own = &g->nodes[b->about].own;
+    const int before = g->nodes[node].members[b->about - 1].rank, rank = (int)b->rank;
+    if (b->about == node || rank == before || own->rank == RANK_UNKNOWN ||
+        b->generation < own->generation || g->check->shutting_down)
+        return;
+    struct finding *f = check_find(g->check, "gossip", "time-to-answer");
+    const bool is_dead = rank == GOSSIP__RANK__DEAD;
+    finding_excuse(f, &suspicions,
+                   rank == GOSSIP__RANK__SUSPECTED ||
+                       (is_dead && before != GOSSIP__RANK__SUSPECTED));
+    finding_excuse(f, &deaths, is_dead);
+}
+
 void gossip_check_belief(struct gossip_check *g, uint32_t node, const Gossip__Belief *b,
                          const struct member_record *now)
 {
     check_incarnation_origin(g, node, b, now);
+    count_mistakes(g, node, b);
     if (b->rank == GOSSIP__RANK__DEAD &&
         (b->why == GOSSIP__REASON__UNANSWERED || b->why == GOSSIP__REASON__EXPIRED))
         check_suspicion_timeout(g, node, b, now);

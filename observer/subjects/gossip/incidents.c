@@ -212,11 +212,15 @@ static void describe_first_suspicion(struct tracker *t, struct incident *x, cons
         ARROW(t, x, ping, .step = "outcome");
     if (m->rank != RANK(SUSPECTED))
         return;
-    step_say(step_assert(step_add_event(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about)),
-             "%s got no reply in time, so n%u suspected n%u.",
+    const bool is_false = detection_is_false(t, m->about, UNTIL_SUSPECTED) && !t->in_task;
+    struct incident_step *s =
+        step_assert(step_add_event(x, "outcome", t->now), FACT(SUSPECTED), node_bit(m->about));
+    step_say(s, "%s got no reply in time, so n%u suspected n%u.",
              indirect ? "The indirect probes" : "A probe", node, m->about);
-    incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node, x->delays ? "wrongly " : "",
-                    m->about,
+    if (is_false)
+        step_append(s, "This was a false positive, because n%u had not crashed.", m->about);
+    incident_result(x, STATE(DETECTED), "n%u %ssuspected n%u %s", node,
+                    is_false && x->delays ? "wrongly " : "", m->about,
                     x->kind == KIND(PROTOCOL) ? "although it was running"
                                               : PHRASE("after %s", DURATION(incident_age(t, x))));
 }
@@ -235,7 +239,8 @@ static uint32_t on_probe_failed(struct tracker *t, const Gossip__Belief *m)
     struct incident *x = cause_of_failed_ping(t, m->about);
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
     (void)step_add_reaction(x,
-                            set_has(tracker_running(t), m->about) && m->rank == RANK(SUSPECTED)
+                            detection_is_false(t, m->about, UNTIL_SUSPECTED) &&
+                                    m->rank == RANK(SUSPECTED)
                                 ? "suspicions"
                                 : "timeout",
                             t->now);
@@ -262,7 +267,7 @@ static void conclude_detection(struct tracker *t, struct incident *x, node_set l
              PHRASE("considered dead after %s", took.text));
 }
 
-/* Adds a running member that the current node has declared dead to the step `key`. */
+/* Adds a member that the current node has wrongly declared dead to the step `key`. */
 static struct incident_step *add_false_death(struct tracker *t, struct incident *x, const char *key,
                                              uint32_t member)
 {
@@ -272,8 +277,8 @@ static struct incident_step *add_false_death(struct tracker *t, struct incident 
         all |= x->steps[i].harm ? x->steps[i].subjects : 0;
     if (x->splits && (all & x->nodes))
         all &= x->nodes;
-    incident_harm_headline(x, s, "%s %s declared dead, although %s running", NAMES(t, all),
-                           agree(all, "was", "were"), agree(all, "it was", "they were"));
+    incident_harm_headline(x, s, "%s %s declared dead%s", NAMES(t, all), agree(all, "was", "were"),
+                           detection_although(t, x, all));
     return s;
 }
 
@@ -414,7 +419,7 @@ static void on_member_doubted(struct tracker *t, const Gossip__Belief *m, const 
 {
     struct incident *x = incident_get(t, b->incident);
     bool dead = m->rank == RANK(DEAD), hearsay = m->why == GOSSIP__REASON__HEARSAY;
-    bool wrong = dead && !hearsay && set_has(tracker_running(t), m->about) && !t->hides_bug;
+    bool wrong = dead && !hearsay && detection_is_false(t, m->about, UNTIL_DEAD) && !t->hides_bug;
     if (!x && !wrong)
         return;
     x = x ? x : incident_open(t, KIND(PROTOCOL), "False suspicion");
@@ -499,6 +504,8 @@ static void on_member_state(struct tracker *t, const void *trace)
     b->shown_in = b->incident = m->why == GOSSIP__REASON__UNANSWERED ? on_probe_failed(t, m)
                                 : blocking                           ? blocking->id
                                                                      : b->incident;
+    if (was != RANK(SUSPECTED))
+        detection_blame(t, m->about, incident_get(t, b->incident));
     on_member_doubted(t, m, b);
 }
 

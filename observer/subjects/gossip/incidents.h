@@ -3,7 +3,7 @@
 #define ORRERY_SUBJECTS_GOSSIP_INCIDENTS_H
 
 #include "gossip.pb-c.h"
-#include "incidents/narrator.h"
+#include "incidents/detection.h"
 
 #define RANK(name) GOSSIP__RANK__##name
 

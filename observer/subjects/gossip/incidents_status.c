@@ -120,10 +120,11 @@ static void describe_accuracy(const struct tracker *t, const struct incident *x,
     } else if (!gossip_believers(t, tracker_running(t), SUSPECTED | DEAD)) {
         outlook_append(o, "No running node is suspected now.");
     }
-    if (all && !x->splits)
+    const uint64_t mistakes = detection_count_mistakes(t, x);
+    if (mistakes && !x->splits)
         outlook_append(o, "This %s has caused %s so far.",
                        x->kind == KIND(CHANGE) ? "change" : "fault",
-                       COUNT(all->count, "false suspicion", "false suspicions"));
+                       COUNT(mistakes, "false suspicion", "false suspicions"));
     else if (x->outages)
         outlook_explain_silence(t, x, o, "it has not made any probe time out");
 }

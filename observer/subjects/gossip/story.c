@@ -156,7 +156,7 @@ static void draw_belief(struct drawing *d, const struct story_event *e, const Go
     enter_opinion(d, e->node, e->at, claim);
     if (b->from)
         draw_news(d, e->node, claim);
-    if (is_own_verdict && swim_is_false_death(&d->lists, d->run, e))
+    if (is_own_verdict && swim_is_false_death(d->run, e))
         story_ring(d->run, e->node, e->at);
 }
 

@@ -10,7 +10,6 @@
 struct swim_lists {
     uint32_t alive[FIGURE_LANES_MAX + 1];
     uint32_t suspected[FIGURE_LANES_MAX + 1];
-    uint32_t generation[FIGURE_LANES_MAX + 1]; /* The node's own. */
     bool has_left[FIGURE_LANES_MAX + 1];
     double latest_event[FIGURE_LANES_MAX + 1];
 };
@@ -26,8 +25,7 @@ bool swim_lists_apply(struct swim_lists *lists, const struct story_run *run,
 uint32_t swim_removed_by(const struct swim_lists *lists, const struct story_run *run,
                          uint32_t node);
 /* Returns whether this event lists a member as dead although its process will still answer. */
-bool swim_is_false_death(const struct swim_lists *lists, const struct story_run *run,
-                         const struct story_event *e);
+bool swim_is_false_death(const struct story_run *run, const struct story_event *e);
 
 /* Concludes the story. Returns the member that the verdict is about, which the picture follows. */
 uint32_t swim_conclude(struct story_run *run);

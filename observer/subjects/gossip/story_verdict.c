@@ -11,6 +11,8 @@
  *   reunited      two members have declared each other dead, but all lists end up complete */
 #include "subjects/gossip/story.h"
 
+#include "check/suspicions.h"
+
 /* --- the lists --- */
 
 static uint32_t all_nodes(const struct story_run *run)
@@ -40,10 +42,8 @@ bool swim_lists_apply(struct swim_lists *lists, const struct story_run *run,
         *alive = LISTS(run->figure, settings, "seeds=0") ? all_nodes(run) : 1U << e->node;
         *suspected = 0;
     }
-    if (said) {
-        lists->generation[e->node] = said->generation;
+    if (said)
         lists->has_left[e->node] = said->rank != GOSSIP__RANK__ALIVE;
-    }
     if (belief && figure_lane(run->figure, belief->about)) {
         const uint32_t member = 1U << belief->about;
         *alive = belief->rank == GOSSIP__RANK__ALIVE ? *alive | member : *alive & ~member;
@@ -58,16 +58,14 @@ uint32_t swim_removed_by(const struct swim_lists *lists, const struct story_run 
     return all_nodes(run) & ~(lists->alive[node] | lists->suspected[node]);
 }
 
-bool swim_is_false_death(const struct swim_lists *lists, const struct story_run *run,
-                         const struct story_event *e)
+bool swim_is_false_death(const struct story_run *run, const struct story_event *e)
 {
-    const Gossip__Belief *belief = STORY_AS(e, gossip__belief);
-    if (!belief || belief->rank != GOSSIP__RANK__DEAD || !figure_lane(run->figure, belief->about))
+    const struct episode *episode = suspicions_at(run->suspicions, e->ordinal, UNTIL_DEAD);
+    if (!episode || !episode->is_false[UNTIL_DEAD])
         return false;
-    /* It may be paused, but not for good, and it has not crashed since the claim was issued. */
-    const Edit__Fault *outage = plan_outage_at(run->plan, belief->about, e->at);
-    return belief->generation == lists->generation[belief->about] &&
-           (!outage || (fault_kind_of(outage) == FAULT_PAUSE && isfinite(fault_end(outage))));
+    /* The plan shows what the events cannot: a pause that never ends is as good as a crash. */
+    const Edit__Fault *outage = plan_outage_at(run->plan, episode->peer, e->at);
+    return !outage || isfinite(fault_end(outage));
 }
 
 /* --- what happened --- */
@@ -96,7 +94,7 @@ static void note_belief(struct summary *s, const struct story_event *e, const Go
     s->suspected |= b->rank == GOSSIP__RANK__SUSPECTED ? member : 0;
     s->declared_dead |= b->rank == GOSSIP__RANK__DEAD ? member : 0;
     s->ever_removed[e->node] |= b->rank == GOSSIP__RANK__DEAD ? member : 0;
-    if (b->from || !swim_is_false_death(&s->lists, s->run, e))
+    if (b->from || !swim_is_false_death(s->run, e))
         return;
     s->standing[e->node][b->about] = e;
     s->false_death[b->about] = s->wronged & member ? s->false_death[b->about] : e;

@@ -94,6 +94,8 @@ static void take_start(struct heartbeat_check *h, const struct entry *e)
     if (!i)
         return;
     h->seen = true;
+    w->started_at = h->check->now;
+    w->is_doomed = false;
     heartbeat_read_rules(&w->rules, i);
     for (uint32_t peer = 1; peer <= h->check->n; peer++)
         if (peer != e->node && !h->check->witnesses[peer - 1].alive &&
@@ -139,6 +141,28 @@ static void take_send(struct heartbeat_check *h, const struct entry *e)
     w->sent_at = now;
 }
 
+static void take_receive(struct heartbeat_check *h, const struct entry *e)
+{
+    struct pair *p = e->head.peer_boot > 1 ? heartbeat_pair(h, e->node, e->head.peer) : NULL;
+    if (p && e->head.peer_boot > p->boot) {
+        p->boot = e->head.peer_boot;
+        p->boot_at = h->check->now;
+    }
+}
+
+static void take_kill(struct heartbeat_check *h, const struct entry *e)
+{
+    Orrery__Operator *o = orrery__operator__unpack(NULL, e->head.payload.len, e->head.payload.base);
+    const bool kills = o && o->command &&
+                       (o->command->verb_case == ORRERY__COMMAND__VERB_KILL ||
+                        o->command->verb_case == ORRERY__COMMAND__VERB_POWER ||
+                        o->command->verb_case == ORRERY__COMMAND__VERB_RESTART);
+    for (size_t i = 0; kills && i < o->n_nodes; i++)
+        if (o->nodes[i] >= 1 && o->nodes[i] <= h->n)
+            heartbeat_watcher(h, o->nodes[i])->is_doomed = true;
+    orrery__operator__free_unpacked(o, NULL);
+}
+
 static void keep_paths(struct watcher *w)
 {
     /* A new life: its paths' faults stay as they are. */
@@ -182,8 +206,9 @@ static void take_process(struct heartbeat_check *h, const struct entry *e)
 
 /* The user paused or resumed nodes: nothing is due of who sleeps, and all anew of who wakes. Of who
  * was removed nothing is expected any more. */
-static void take_operator(struct heartbeat_check *h)
+static void take_operator(struct heartbeat_check *h, const struct entry *e)
 {
+    take_kill(h, e);
     for (uint32_t i = 1; i <= h->n; i++) {
         const struct witness *s = check_witness(h->check, i);
         for (uint32_t k = 1; s->removed && k <= h->n; k++)
@@ -227,6 +252,9 @@ static void take_entry(void *judge, const struct entry *e, int trace)
     case ORRERY__EVENT__BODY_SEND:
         take_send(h, e);
         break;
+    case ORRERY__EVENT__BODY_RECEIVE:
+        take_receive(h, e);
+        break;
     case ORRERY__EVENT__BODY_START:
         take_start(h, e);
         break;
@@ -240,7 +268,7 @@ static void take_entry(void *judge, const struct entry *e, int trace)
         break;
     case ORRERY__EVENT__BODY_OPERATOR:
         if (e->node == 0)
-            take_operator(h);
+            take_operator(h, e);
         break;
     default:
         break;

@@ -12,7 +12,7 @@ struct heartbeat_measure {
     uint64_t *detection_ns;
     size_t n;
     size_t cap;
-    uint64_t mistakes;    /* Suspicions of a node that lived and was not paused. */
+    uint64_t mistakes;    /* Suspicions of a node that had not crashed. */
     uint64_t mistaken_ns; /* How long these lasted, all together. */
 };
 

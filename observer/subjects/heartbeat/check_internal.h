@@ -31,6 +31,8 @@ struct pair {
     uint64_t delay_ns;     /* The injected delay of that path. */
     uint64_t spread_ns;    /* By how much the delays of two heartbeats can differ. */
     uint64_t due;          /* It must be suspected by then; 0: nothing is due. */
+    uint32_t boot;         /* The newest incarnation that was heard, and */
+    uint64_t boot_at;      /* when its first message arrived. */
     uint8_t opinions;      /* Bit d: detector d suspects. */
     uint8_t known;         /* Bit d: it did so already when the node crashed. */
     uint64_t opinion_at[HEARTBEAT_DETECTORS];
@@ -58,6 +60,8 @@ struct watcher {
     struct rules rules;
     struct pair *pairs; /* By peer - 1. */
     uint32_t n;
+    uint64_t started_at;
+    bool is_doomed;      /* It has been killed, although its exit may not be reported yet. */
     uint64_t sent_at;    /* Its newest beat. */
     uint64_t held_up_at; /* It beat late: the machine was busy elsewhere. */
     uint64_t next_due;   /* No `due` of its pairs is earlier; 0: none has one. */

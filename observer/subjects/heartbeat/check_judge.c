@@ -116,6 +116,13 @@ void heartbeat_expect(struct heartbeat_check *h, uint32_t node, uint32_t peer)
     }
 }
 
+/* Its own beat is overdue: the machine is busy elsewhere, though no late beat has told so yet. */
+static bool held_up(struct heartbeat_check *h, uint32_t node)
+{
+    const struct watcher *w = heartbeat_watcher(h, node);
+    return w->sent_at && h->check->now > w->sent_at + w->rules.interval_ns * 3 / 2;
+}
+
 static void judge_due_of(struct heartbeat_check *h, struct finding *f, uint32_t node)
 {
     struct watcher *w = &h->watchers[node - 1];
@@ -130,6 +137,11 @@ static void judge_due_of(struct heartbeat_check *h, struct finding *f, uint32_t 
         }
         if (!heartbeat_watches(h, node, peer)) { /* The membership has changed since. */
             p->due = 0;
+            continue;
+        }
+        /* A node that the machine has stalled gets its whole time again. */
+        if (!p->suspected && (held_up(h, node) || w->held_up_at + SLACK_NS > p->due)) {
+            set_due(h, w, p, h->check->now + SLACK_NS + w->rules.interval_ns);
             continue;
         }
         const struct witness *dead = check_witness(h->check, peer);
@@ -214,11 +226,18 @@ static uint64_t memory_ns(const struct rules *r)
     return once;
 }
 
-/* Its own beat is overdue: the machine is busy elsewhere, though no late beat has told so yet. */
-static bool held_up(struct heartbeat_check *h, uint32_t node)
+/* A restarted peer still counts as crashed until its first heartbeat has arrived or is overdue. */
+static bool is_false_suspicion(struct heartbeat_check *h, uint32_t node, uint32_t peer)
 {
-    const struct watcher *w = heartbeat_watcher(h, node);
-    return w->sent_at && h->check->now > w->sent_at + w->rules.interval_ns * 3 / 2;
+    const struct witness *s = check_witness(h->check, peer);
+    const struct watcher *w = heartbeat_watcher(h, peer);
+    const struct pair *p = heartbeat_pair(h, node, peer);
+    const uint64_t now = h->check->now;
+    if (!s->alive || w->is_doomed || !w->rules.told || h->check->shutting_down ||
+        heartbeat_watcher(h, node)->is_doomed)
+        return false;
+    return !s->down_at || (p->boot == s->boot && p->boot_at < now) ||
+           now > w->started_at + w->rules.interval_ns + h->check->base_latency_ns;
 }
 
 void heartbeat_judge_suspicion(struct heartbeat_check *h, uint32_t node, uint32_t peer,
@@ -232,9 +251,9 @@ void heartbeat_judge_suspicion(struct heartbeat_check *h, uint32_t node, uint32_
         now - since <
             memory_ns(r) + r->dead_after_ns * (heartbeat_pair(h, node, peer)->heard ? 0 : 1)) {
         static const struct excuse disturbed = {
-            "suspicion of a live node occurred", "suspicions of live nodes occurred",
+            "false suspicion occurred", "false suspicions occurred",
             "a fault, a stall or a recent start or change may have delayed the heartbeats"};
-        finding_excuse(f, &disturbed, check_witness(h->check, peer)->alive);
+        finding_excuse(f, &disturbed, is_false_suspicion(h, node, peer));
         return;
     }
     f->judged++;
@@ -323,7 +342,7 @@ void heartbeat_measure_opinion(struct heartbeat_check *h, uint32_t node,
     uint64_t now = h->check->now;
     if (o->suspected && !(p->opinions & bit)) {
         p->opinion_at[o->detector] = now;
-        m->mistakes += s->alive && !s->paused;
+        m->mistakes += is_false_suspicion(h, node, o->peer);
     } else if (!o->suspected && (p->opinions & bit)) {
         p->known = (uint8_t)(p->known & ~bit);
         if (s->alive)

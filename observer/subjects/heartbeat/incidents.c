@@ -3,7 +3,7 @@
 #include "subjects/heartbeat/heartbeat.h"
 
 #include "heartbeat.pb-c.h"
-#include "incidents/narrator.h"
+#include "incidents/detection.h"
 
 #include <string.h>
 
@@ -156,16 +156,20 @@ static void describe_last_heartbeat(struct tracker *t, struct incident *x, uint3
         ARROW(t, x, heard.ordinal, .step = s->key, .label = "last heartbeat");
 }
 
+/* A step can also cover the correct suspicions from before the peer's restart. */
+static bool has_crashed_since(const struct tracker *t, uint32_t peer, const struct incident *x)
+{
+    return t->nodes[peer].down.fault && t->nodes[peer].down.to_ns >= x->root.ns;
+}
+
 /* `timeout_ns` is 0 if a closed connection has caused the suspicion. */
 static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t peer,
                                const struct suspicion *b, uint64_t timeout_ns)
 {
     uint32_t node = t->now.node;
     uint64_t since_ns = b->silent_since_ns;
-    const struct outage *down = &t->nodes[peer].down;
     bool reverse = is_reverse(t, x, peer);
-    bool mistaken = !down->active && !t->in_task && down->to_ns <= since_ns &&
-                    (!down->to_ns || down->to_ns + timeout_ns < x->root.ns);
+    bool mistaken = detection_is_false(t, peer, UNTIL_SUSPECTED) && !t->in_task;
     bool silenced = x->nodes == node_bit(peer) && (x->splits || !set_has(tracker_running(t), peer));
     const char *key = !timeout_ns ? "closed" : reverse ? "suspected others" : "suspected";
     struct incident_step *s =
@@ -185,7 +189,7 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
                             : "for a whole timeout",
                  agree(s->nodes, "it", "they"),
                  s->nodes == s->about ? "a crash" : agree(s->about, peers.text, "those peers"));
-    if (mistaken && !reverse && set_size(s->about) == 1)
+    if (mistaken && !reverse && set_size(s->about) == 1 && !has_crashed_since(t, peer, x))
         step_append(s, "This was a false positive, because n%u had not crashed.", peer);
     /* The detector ignores a heartbeat that a newer one has overtaken. */
     if (!reverse && b->ever_heard && t->links[peer][node].heard.ns < since_ns + timeout_ns / 10)
@@ -219,9 +223,12 @@ static void describe_suspicion(struct tracker *t, struct incident *x, uint32_t p
 static void describe_premature_suspicion(struct tracker *t, struct incident *x, uint32_t peer,
                                          bool woke)
 {
-    struct incident_step *s = step_assert(step_add_reaction(x, woke ? "woke" : "early", t->now),
-                                          FACT(SUSPECTED), node_bit(peer));
-    step_say(s, "%s suspected %s, %s.", NAMES(t, s->nodes), add_peer(t, s, peer, 0).text,
+    const bool is_false = detection_is_false(t, peer, UNTIL_SUSPECTED) && !t->in_task;
+    const char *key = !woke ? "early" : is_false ? "woke" : "woke to a crash";
+    struct incident_step *s =
+        step_assert(step_add_reaction(x, key, t->now), FACT(SUSPECTED), node_bit(peer));
+    step_say(s, "%s %ssuspected %s, %s.", NAMES(t, s->nodes), woke && is_false ? "wrongly " : "",
+             add_peer(t, s, peer, 0).text,
              woke ? "because the timeout had run out during the pause"
                   : "although a heartbeat had arrived within the timeout");
     if (!x->has_result)
@@ -258,6 +265,7 @@ static void on_peer_suspected(struct tracker *t, uint32_t peer, struct suspicion
     else if (!x || x->delays)
         x = find_detector_change(t, peer, x);
     x = x ? x : get_false_suspicion_incident(t);
+    detection_blame(t, peer, woke ? incident_get(t, n->paused.fault) : x);
     if (b->incident == x->id || (!woke && step_find(x, "trusted"))) {
         struct incident_step *s = step_add_reaction(x, "again", t->now);
         step_say(s, "After that, %s suspected a peer %s.", NAMES(t, s->nodes),
@@ -276,7 +284,7 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, struct suspicion *b)
     outcome_report(t, &outcome_declared_dead, peer,
                    causes_of_missing_heartbeats(t, peer, b->silent_since_ns));
     struct incident *x = incident_get(t, b->incident);
-    bool wrong = set_has(tracker_running(t), peer) && !t->hides_bug,
+    bool wrong = detection_is_false(t, peer, UNTIL_DEAD) && !t->hides_bug,
          reverse = is_reverse(t, x, peer);
     if (!x || b->dead_in[wrong] == x->id)
         return;
@@ -289,11 +297,10 @@ static void on_peer_dead(struct tracker *t, uint32_t peer, struct suspicion *b)
     uint64_t limit_ns = MILLISECONDS(tracker_setting(t, t->now.node, "dead_after_ms"));
     struct phrase peers = add_peer(
         t, s, peer, tracker_since(t, b->began_ns) < limit_ns + limit_ns / 100 ? limit_ns : 0);
-    const char *although =
-        !wrong ? ""
-        : t->nodes[peer].down.fault == x->id
-            ? ", although the outage was over"
-            : agree(s->about, ", although it was running", ", although they were running");
+    const char *although = !wrong ? ""
+                           : t->nodes[peer].down.fault == x->id
+                               ? ", although the outage was over"
+                               : detection_although(t, x, s->about);
     step_say(s, "The suspicion lasted %s, so %s declared %s dead%s.",
              s->total ? DURATION(s->total) : "too long", NAMES(t, s->nodes), peers.text, although);
     if (!reverse || !step_find(x, "not dead"))

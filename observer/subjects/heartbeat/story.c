@@ -5,6 +5,7 @@
 #include "subjects/heartbeat/story.h"
 
 #include "check/checker.h"
+#include "check/suspicions.h"
 #include "event.pb-c.h"
 #include "heartbeat.pb-c.h"
 #include "subjects/heartbeat/heartbeat.h"
@@ -55,14 +56,23 @@ static struct suspicion *open_suspicion(const struct watch *w, double at)
     return last && last->to > at ? last : NULL;
 }
 
+static void add_suspicion(struct story_run *run, struct watch *w, double at,
+                          const struct episode *e)
+{
+    const double took = (double)(e->reached[UNTIL_SUSPECTED].ns - e->crashed_ns) / NS_PER_MS;
+    const struct suspicion s = {at, plan_next_crash(run->plan, MONITOR, at),
+                                e->is_false[UNTIL_SUSPECTED] ? (double)INFINITY : at - took};
+    POOL_APPEND(run->pool, w, suspicions, s);
+}
+
 static void draw_opinion(struct teller *t, const struct story_event *e, const Orrery__Move *move)
 {
     struct story_run *run = t->run;
     struct watch *w = &t->watches[move->of];
     struct suspicion *open = open_suspicion(w, e->at);
-    const struct suspicion begun = {e->at, plan_next_crash(run->plan, MONITOR, e->at)};
-    if (move->to >= PEER_SUSPECTED && !open)
-        POOL_APPEND(run->pool, w, suspicions, begun);
+    const struct episode *begun = suspicions_at(run->suspicions, e->ordinal, UNTIL_SUSPECTED);
+    if (begun)
+        add_suspicion(run, w, e->at, begun);
     else if (move->to < PEER_SUSPECTED && open)
         open->to = e->at;
     uint32_t suspects = 0;

@@ -17,6 +17,7 @@ struct heard { /* A heartbeat that the monitor accepted. */
 
 struct suspicion {
     double from, to; /* A crash of the monitor ends it too. */
+    double crash;    /* The earliest crash that it detects, or INFINITY if it is false. */
 };
 
 struct watch { /* What the monitor saw of one server. */

@@ -60,31 +60,10 @@ static const struct heard *last_heard_before(const struct watch *w, double at)
     return NULL;
 }
 
-/* A suspicion is right from a crash until the restarted server's first heartbeat is read or is
- * overdue. After that, the silence has another cause. */
-static bool follows_crash(const struct story_run *run, const struct watch *w, double crash,
-                          const struct suspicion *s)
-{
-    const double restart = heartbeat_restart_after(run->plan, w->server, crash);
-    const double interval = w->n_beats ? w->beats[0].interval : INFINITY;
-    const double due = restart + interval + run->figure->send_ms + run->figure->latency_ms;
-    const struct heard *again = first_sent_after(w, crash);
-    return s->from >= crash && s->from <= due && (!again || s->from <= again->at);
-}
-
 static double crash_after(const struct story_run *run, const struct watch *w, double crash)
 {
     const double restart = heartbeat_restart_after(run->plan, w->server, crash);
     return plan_next_crash(run->plan, w->server, restart);
-}
-
-static bool is_mistake(const struct story_run *run, const struct watch *w,
-                       const struct suspicion *s)
-{
-    for (double at = -INFINITY; isfinite(at = crash_after(run, w, at));)
-        if (follows_crash(run, w, at, s))
-            return false;
-    return s->to >= 0; /* The lead-in does not count. */
 }
 
 /* Names the fault that kept away the heartbeat after `last`, if that was due before the crash. */
@@ -120,7 +99,7 @@ static struct crash follow_crash(struct story_run *run, const struct watch *w, d
         c.fate = RESTART_REPORTED;
     for (size_t i = 0; i < w->n_suspicions; i++) {
         const struct suspicion *s = &w->suspicions[i];
-        if (follows_crash(run, w, at, s)) {
+        if (s->from >= at && isfinite(s->crash) && s->crash <= c.restart) {
             const struct heard *last = last_heard_before(w, s->from);
             c.wavers = c.fate == DETECTED;
             c.relapses = false;
@@ -244,7 +223,7 @@ static void tally_server(struct story_run *run, const struct watch *w, struct ta
         const struct suspicion *s = &w->suspicions[i];
         const bool is_lasting = isinf(s->to) && !stays_down(run, w);
         t->outcasts |= (uint32_t)is_lasting << w->server;
-        if (!is_mistake(run, w, s))
+        if (isfinite(s->crash) || s->to < 0) /* The lead-in does not count. */
             continue;
         t->cause = explain_mistake(run, w, s->from);
         t->n_mistakes++;

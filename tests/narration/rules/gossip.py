@@ -59,8 +59,8 @@ def changes(s, rank, **fields):
     return [e for e in s.since("gossip.Belief", rank=rank, **fields) if e.about in accused or can_explain(s, e.on, e.about)]
 
 
-def was_running(s, e):
-    return e.about in s.run.world(e).running
+def is_false(s, e):
+    return suspicions.is_false(s.run, e, e.about)
 
 
 def earlier(s, e):
@@ -108,7 +108,12 @@ def probe_failed(s, probes, node, member):
 @rules.past("{node} {wrongly |}suspected {node} (after {duration}|although it was running)")
 def suspected_after(s, node, wrongly, member, took):
     e = next(e for e in accusations(s) if (e.on, e.about, e.rank) == (node, member, "SUSPECTED") and (took or 0) == e.ns - s.root.ns)
-    assert was_running(s, e) or (took and not wrongly)
+    assert is_false(s, e) or (took and not wrongly)
+
+
+@rules.past("This was a false positive, because {node} had not crashed")
+def false_positive(s, member):
+    assert s.event.about == member and is_false(s, s.event)
 
 
 @rules.past("{nodes} heard through gossip that {node} was suspected")
@@ -129,7 +134,7 @@ def not_refuted(s, nodes, member, limit):
 @rules.past("{nodes} {wrongly |}declared (each other|{one or both of |some of |}{nodes}) dead[ after {duration}]")
 def declared_dead(s, nodes, wrongly, partial, members, took):
     deaths = [e for e in changes(s, "DEAD", why={"EXPIRED", "UNANSWERED"}) if took is None or took == e.ns - s.root.ns]
-    check_pairs([(e.on, e.about) for e in deaths if was_running(s, e) or not wrongly], nodes, members or nodes, partial)
+    check_pairs([(e.on, e.about) for e in deaths if is_false(s, e) or not wrongly], nodes, members or nodes, partial)
 
 
 def hops_of(s, e):
@@ -293,7 +298,7 @@ def is_only_action(s):
 @rules.present("This (fault|change) has caused {count} false suspicion[s] so far")
 def false_suspicions(s, count):
     s = latest_action(s)
-    false = [e for e in accusations(s) if was_running(s, e)]
+    false = [e for e in s.run.derived(suspicions.false_suspicions) if s.root.ordinal < e.ordinal <= s.now.ordinal]
     assert count == len(false) if is_only_action(s) else count <= len(false)
 
 

@@ -143,7 +143,7 @@ def connection_closed(s, *pairs):
 
 
 def had_crashed(s, e):
-    return any(e.of in w.down for w in s.run.worlds(e.heard, e)) or (stops(s, e.of) and verb_of(s) != "pause")
+    return not suspicions.is_false(s.run, e, e.of)
 
 
 @rules.past("This was a false positive, because {node} had not crashed")
@@ -162,11 +162,11 @@ def suspected_while_running(s, peers):
     assert peers <= {e.of for e in explained(s) if e.of in s.run.world(e).running}
 
 
-@rules.past(f"{{nodes}} suspected {PEERS}, because the timeout had run out during the pause",
-            f"{{nodes}} suspected {PEERS} right after the pause")
-def expired_during_pause(s, *pairs):
+@rules.past(f"{{nodes}} {{wrongly |}}suspected {PEERS}(, because the timeout had run out during| right after) the pause")
+def expired_during_pause(s, nodes, wrongly, *peers):
     assert verb_of(s) == "resume"
-    check_moves([e for e in explained(s) if e.ns - s.root.ns < MS and e.verdict.silent_ns >= e.verdict.limit_ns and not e.closed], *pairs)
+    moves = [e for e in explained(s) if e.ns - s.root.ns < MS and e.verdict.silent_ns >= e.verdict.limit_ns and not e.closed]
+    check_moves([e for e in moves if not (wrongly and had_crashed(s, e))], nodes, *peers)
 
 
 @rules.past("After that, {nodes} suspected a peer {count} more time[s]")
@@ -177,17 +177,17 @@ def suspected_again(s, nodes, count):
 
 
 @rules.past(f"The suspicion lasted ({{duration}}|too long), so {{nodes}} declared {PEERS} dead"
-            "[{, although it was running|, although they were running|, although the outage was over}]")
-def declared_dead(s, lasted, nodes, some, peers, running):
+            f"[, although {suspicions.ALTHOUGH[:-1]}|the outage was over}}]")
+def declared_dead(s, lasted, nodes, some, peers, although):
     began = {e.ordinal for e in explained(s)}
     deaths = [(e, belief(s.run, offset(e, -1), e.on, e.of)) for e in s.since("move", to=DEAD)
-              if (e.of in s.run.world(e).running) == bool(running)]
+              if had_crashed(s, e) != bool(although) and (not although or suspicions.fits(s.run, e, although))]
     check_moves([e for e, start in deaths if start.ordinal in began and (lasted is None or lasted == e.ns - start.ns)], nodes, some, peers)
 
 
 @rules.past("{nodes} (was|were) declared dead, although the outage was over")
 def declared_dead_after_restart(s, peers):
-    suspicions.declared_dead_while_running(s, peers)
+    suspicions.declared_dead_while_running(s, peers, "the outage was over")
     assert all(stops(s, peer) and s.since("spawn", node=peer) for peer in peers)
 
 

@@ -95,15 +95,55 @@ def hears(world, node, peer):
     return peer in world.running and not world.blocked(peer, node)
 
 
+def is_false(run, e, peer):
+    """Returns whether the peer had not crashed when the node of `e` suspected it or declared it dead.
+
+    After a restart, the crash still counts for a gossip about the old generation, and until the first heartbeat arrives or is overdue.
+    """
+    spawn = run.events("spawn", None, e, node=peer)[-1]
+    starts = run.events("start", spawn, e, on=peer)
+    if peer not in run.world(e).nodes - run.world(e).down or not starts:
+        return False
+    if spawn.boot == 1:
+        return True
+    if run.protocol == "gossip":
+        said = run.events("gossip.Said", spawn, e, on=peer)
+        return bool(said) and (e.generation or run.event(e.raw.previous).generation) >= said[-1].generation
+    overdue_ns = starts[0].ns + run.world(e).started_with[peer]["interval_ms"] * MS + (spawn.base_latency_ns or 0)
+    arrivals = (run.event(d.ordinal) for d in run.deliveries(spawn, e) if (d.on, d.from_) == (e.on, peer))
+    return e.ns > overdue_ns or any(arrival.boot == spawn.boot and arrival.ns < e.ns for arrival in arrivals)
+
+
+def false_suspicions(run):
+    """Returns the moves that began a false suspicion. A gossiped death needs no suspicion before it."""
+    return [e for e in run.events("move", to={SUSPECTED, DEAD}) if e.from_ != SUSPECTED and e.of != e.on and is_false(run, e, e.of)]
+
+
 def false_deaths(run):
-    """Returns the moves in which a node's own timeout made it give up on a running peer."""
-    return [e for e in run.events("move", to=DEAD) if e.of in run.world(e).running and run.event(e.raw.previous).why != "HEARSAY"]
+    """Returns the moves in which a node's own timeout made it give up on a peer that had not crashed."""
+    return [e for e in run.events("move", to=DEAD) if run.event(e.raw.previous).why != "HEARSAY" and is_false(run, e, e.of)]
 
 
-@rules.past("{nodes} (was|were) declared dead, although (it was|they were) running")
-def declared_dead_while_running(s, peers):
-    assert peers <= {e.of for e in s.run.derived(false_deaths) if s.root.ordinal <= e.ordinal <= s.now.ordinal}
+ALTHOUGH = "{it was running|they were running|it was only paused|they were only paused|it had not crashed|they had not crashed}"
+
+
+def fits(run, e, although):
+    return "crashed" in although or "outage" in although or (e.of in run.world(e).paused) == ("paused" in although)
+
+
+@rules.past("{nodes} (was|were) declared dead, although " + ALTHOUGH)
+def declared_dead_while_running(s, peers, although):
+    assert peers <= {e.of for e in s.run.derived(false_deaths) if s.root.ordinal <= e.ordinal <= s.now.ordinal and fits(s.run, e, although)}
     assert peers <= {peer for step in s.incident.steps if step.severity == "HARM" for peer in step.subjects}
+
+
+@rules.duty
+def mistakes_are_counted(run, _statements):
+    """The totals that `status` and the page show."""
+    look = run.looks[-1]
+    deaths = [e for e in run.events("move", None, look, to=DEAD) if e.of != e.on and is_false(run, e, e.of)]
+    counts = sum(e.ordinal <= look.ordinal for e in run.derived(false_suspicions)), len(deaths)
+    assert (look.suspicions.false_suspicions or 0, look.suspicions.false_deaths or 0) == counts, counts
 
 
 @rules.duty

@@ -221,6 +221,36 @@ static void a_removed_node_is_not_missed(void **state)
     end(&t, "completeness", VERDICT_NOTHING);
 }
 
+static void beat(struct tale *t, uint32_t node)
+{
+    Orrery__Event e = ORRERY__EVENT__INIT;
+    Orrery__Send send = ORRERY__SEND__INIT;
+    e.instance = 1;
+    e.body_case = ORRERY__EVENT__BODY_SEND;
+    e.send = &send;
+    tell(t, node, &e);
+}
+
+/* A monitor that sends no heartbeats is stalled. It must notice the crash once it runs again. */
+static void a_stalled_monitor_gets_more_time(void **state)
+{
+    (void)state;
+    for (int notices = 0; notices < 2; notices++) {
+        struct tale t = two_nodes(10);
+        beat(&t, 1);
+        leave(&t, 2, 9, 0, 1);
+        t.now += 3 * SECOND;
+        beat(&t, 1);
+        if (notices)
+            opinion(&t, 1, 2, true);
+        for (int i = 0; i < 12; i++) {
+            t.now += SECOND / 4;
+            beat(&t, 1);
+        }
+        end(&t, "completeness", notices ? VERDICT_PROVEN : VERDICT_REFUTED);
+    }
+}
+
 static void a_crash_is_missed_in_a_hole(void **state)
 {
     (void)state;
@@ -525,6 +555,7 @@ int main(void)
         cmocka_unit_test(nobody_asked),
         cmocka_unit_test(a_crash_is_noticed),
         cmocka_unit_test(a_crash_is_missed),
+        cmocka_unit_test(a_stalled_monitor_gets_more_time),
         cmocka_unit_test(a_removed_node_is_not_missed),
         cmocka_unit_test(a_crash_is_missed_in_a_hole),
         cmocka_unit_test(a_hole_is_told_behind_the_refutation),
