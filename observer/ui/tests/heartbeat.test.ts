@@ -14,7 +14,6 @@ const fold = (until: (i: number) => boolean): Heartbeats => {
 };
 const indexOf = (what: (h: (typeof all)[number]) => boolean): number => all.findIndex(what);
 const exit = indexOf(h => h.event.body.case === 'exit');
-const life2 = indexOf(h => h.event.body.case === 'start' && h.boot === 2);
 const pause = indexOf(h => h.event.body.case === 'operator' && h.event.body.value.line === 'pause n2');
 const resume = indexOf(h => h.event.body.case === 'operator' && h.event.body.value.line === 'resume n2');
 
@@ -66,27 +65,14 @@ describe('the stage of heartbeats', () => {
         const s = fold(i => i < resume);
         expect(s.truth[2]?.life).toBe('paused');
         expect(s.beliefs[1]?.[2]?.suspectedBy).not.toBe(0);
-        expect(s.race).toMatchObject({ node: 2, how: 'paused', ended: 0 });
-        expect(Object.values(s.race?.found ?? {}).every(f => f.wrong)).toBe(true);
+        expect(s.silenced?.node).toBe(2);
         expect(fold(i => i <= resume).truth[2]?.life).toBe('running');
     });
     it('does not know of the kill until a detector says so', () => {
         const s = fold(i => i <= exit);
         expect(s.truth[3]?.life).toBe('killed');
         expect(s.beliefs[1]?.[3]?.suspectedBy).toBe(0);
-        expect(s.race).toMatchObject({ node: 3, how: 'killed', found: {} });
-    });
-    it('times each watcher’s detectors from the kill', () => {
-        const s = fold(i => i < life2);
-        const found = s.race?.found ?? {};
-        // n1, n2 and n4 watch; each has three detectors.
-        for (const key of ['1.0', '1.1', '1.2', '4.0']) expect(found[key], key).toBeDefined();
-        for (const f of Object.values(found)) {
-            expect(f.at - (s.race?.began ?? 0)).toBeGreaterThan(0);
-            expect(f.at - (s.race?.began ?? 0)).toBeLessThan(1e9);
-            expect(f.wrong).toBe(false);
-        }
-        expect((found['1.0']?.at ?? 0) - (s.race?.began ?? 0)).toBeGreaterThan(390e6);
+        expect(s.silenced?.node).toBe(3);
     });
     it('says of links only at the ends that were named', () => {
         const s = fold(() => true);
@@ -119,8 +105,7 @@ describe('the stage of heartbeats', () => {
         expect(after.beliefs[2]).toEqual(before.beliefs[2]);
         expect(after.beliefs[1]?.[2]?.limits[1]).toBeGreaterThan(100e6);
     });
-    it('ends the race when the node is back', () => {
-        expect(fold(() => true).race?.ended).toBeGreaterThan(0);
+    it('knows when the node is back', () => {
         expect(fold(() => true).truth[3]).toMatchObject({ life: 'running', boot: 2 });
     });
     it('predicts the limits that the nodes themselves tell in their opinions', () => {

@@ -28,7 +28,7 @@ describe.each([['1440', desk, 'dark'], ['390', hand, 'light']] as const)('at %s'
     it('shows heartbeats after a kill', async () => {
         const { page, complaints } = await visit('heartbeat', 6.9, 'lab=heartbeat?instrument', size, theme); // before n3 is started again
         await page.getByRole('article', { name: /n3: phi .*suspected/ }).waitFor();
-        await page.waitForFunction(() => document.querySelectorAll('.race tbody tr').length === 3);
+        await page.waitForFunction(() => document.querySelectorAll('.detection .row').length === 3);
         await expectDrawn(page, `heartbeat-${width}-${theme}`, width === '390');
         expect(await axe(page)).toEqual([]);
         expect(complaints).toEqual([]);

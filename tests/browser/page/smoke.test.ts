@@ -27,9 +27,9 @@ describe('on real processes', () => {
         await page.waitForFunction(() => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > 6);
         await actOn(page, 'n3', 'Kill');
         await page.getByRole('article', silent('n3')).waitFor();
-        await page.locator('.race .bt .ev').nth(2).waitFor();
-        await page.locator('.race .bt .ev').first().click();
-        await page.locator('.insp h2', { hasText: 'Suspicion' }).waitFor();
+        const crash = page.locator('.detection li', { hasText: /crashed at/ }).first();
+        await crash.locator('.row .ev').first().click();
+        await page.locator('.insp', { hasText: 'now suspects' }).waitFor();
         await expectDrawn(page, 'real-killed');
         await page.keyboard.press('l');
         await actOn(page, 'n3', 'Restart');

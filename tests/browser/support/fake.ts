@@ -54,6 +54,15 @@ export const labs: Record<string, Lab> = {
     }),
 };
 
+/** One row of each kind, for the picture of failure detection. */
+const suspicions = {
+    summary: 'In all, the nodes have made 1 false suspicion.',
+    groups: [{
+        title: 'n3 crashed at 6.000 s', sentence: '2 of 3 nodes suspected it within 400 ms.', event: 1, atNs: 6e9, node: 3, unaware: [4],
+        suspicions: [{ observer: 2, peer: 3, event: 2, fromNs: 5.9e9, isFalse: true }, { observer: 1, peer: 3, event: 3, fromNs: 6.4e9, deadNs: 6.6e9 }],
+    }],
+};
+
 export class Fake {
     private readonly all: Told[];
     private readonly schemas: Uint8Array[];
@@ -195,6 +204,7 @@ export class Fake {
                     this.measure = () => say(0n, { case: 'lab', value: this.state });
                 }
                 break;
+            case 'incidents': say(ask.id, { case: 'incidents', value: { suspicions } }); break;
             case 'notebook':
                 say(ask.id, { case: 'notebook', value: { entries: [{ lab: 'heartbeat', exercise: 'race', ask: 'Which detector suspects n3 first?', mine: 'The fixed time-out', measured: 'φ accrual', met: false, wallNs: 1750000000000000000n, run: 'calm-otter', events: [60n, 90n] }] } });
                 break;

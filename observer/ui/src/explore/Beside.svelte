@@ -27,6 +27,7 @@
         paper.forget(session.recorded);
         void staged.begin(stage).then(from => {
             if (!session.recorded) staged.follow(from);
+            if (staged.showsSuspicions) session.followIncidents();
         });
     });
     animate({ tick: ms => staged.tick(ms), isMoving: () => staged.isBehind });
@@ -39,7 +40,7 @@
         {#if staged.liveView?.aboveDetails}
             <div class="above-details"><LivePicture {session} {staged} {at} live={false} controls={[]} readOnly {target} {onpick} onjump={onselect} /></div>
         {/if}
-        <View {state} {at} live={false} {target} nameOf={n => session.nameOf(n)} labelOf={n => session.nameOf(n)} onjump={onselect} {onpick} />
+        <View {state} {at} live={false} {target} suspicions={session.incidents?.suspicions} nameOf={n => session.nameOf(n)} labelOf={n => session.nameOf(n)} onjump={onselect} {onpick} />
     {/if}
 </section>
 <div class="timebox other">

@@ -1,17 +1,19 @@
 <!-- The measurements that go with a task's picture. -->
 <script lang="ts">
     import { roleOf } from '../model/roles';
+    import type { Suspicions } from '../wire/gen/incident_pb';
     import type { Lab } from '../wire/gen/lab_pb';
     import { loadReadouts } from '../stages/readouts';
 
-    let { lab, state, at }: { lab: Lab; state: unknown; at: number } = $props();
+    let { lab, state, at, suspicions }: { lab: Lab; state: unknown; at: number; suspicions: Suspicions | undefined } =
+        $props();
     const loading = $derived(loadReadouts(lab.stage));
 </script>
 
 {#await loading then readouts}
     {#if readouts}
         <dl class="measurements">
-            {#each readouts(state, at, (node) => roleOf(lab, node) || `n${node}`) as { label, value, alarming }, i (i)}
+            {#each readouts(state, at, (node) => roleOf(lab, node) || `n${node}`, suspicions) as { label, value, alarming }, i (i)}
                 <div>
                     <dt>{label}</dt>
                     <dd class:badtext={alarming}>{value}</dd>

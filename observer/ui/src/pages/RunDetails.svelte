@@ -1,6 +1,6 @@
 <!-- The Details view of a run: its stage, its controls, the full timeline and the inspector. -->
 <script lang="ts">
-    import type { Snippet } from 'svelte';
+    import { untrack, type Snippet } from 'svelte';
     import { MediaQuery } from 'svelte/reactivity';
     import type { Session } from '../model/session.svelte';
     import type { Control } from '../wire/gen/lab_pb';
@@ -107,6 +107,10 @@
     const parted = $derived(Number(session.status?.parted ?? 0n));
     const parts = $derived(session.run?.forked ? { at: Number(session.run.forked.atNs), event: parted } : undefined);
 
+    $effect(() => {
+        if (session.run && staged.showsSuspicions && !session.incidents) untrack(() => session.followIncidents());
+    });
+
     function cut(pairs: Pair[]): void {
         for (const line of cutLines(
             pairs.filter(([, higher]) => !session.testsProgram || higher <= cuttable.length),
@@ -191,6 +195,7 @@
             <View
                 state={folded}
                 at={foldedAt}
+                suspicions={session.incidents?.suspicions}
                 live={looking.live}
                 {target}
                 nameOf={(n) => labelOf(session.lab?.task && session.lab, n) || session.nameOf(n)}

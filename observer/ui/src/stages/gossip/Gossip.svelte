@@ -5,13 +5,14 @@
     import { bytes, duration, grouped } from '../../model/format';
     import { isAlive, isDead, stateLabel } from '../../model/processes';
     import EventLink from '../../shell/EventLink.svelte';
+    import Detection from '../shared/Detection.svelte';
     import type { StageProps } from '../stage';
     import { membershipCells } from './membership-table';
     import { memberList, type Gossip, type Rumor } from './gossip';
     import { layoutTable } from './layout';
     import MembershipTable from './MembershipTable.svelte';
 
-    let { state: s, at, target, nameOf, onjump, onpick }: StageProps<Gossip> = $props();
+    let { state: s, at, live, target, suspicions, nameOf, onjump, onpick }: StageProps<Gossip> = $props();
     const tableNodesMax = 40; // With more nodes, the membership table would be unreadable, so it is hidden.
     const members = $derived(memberList(s));
     const nodes = $derived(members.map((m) => m.node));
@@ -34,6 +35,7 @@
     ]);
 </script>
 
+{#if members.some((m) => m.membership)}<Detection {suspicions} {at} {live} {nameOf} {onjump} />{/if}
 <div class="gossipstage">
     <section aria-label="What each node believes about the others" bind:clientWidth={measured}>
         {#if isTable}<svg

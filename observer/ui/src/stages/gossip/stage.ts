@@ -9,4 +9,5 @@ export default stage({
         probe: () => import('./chapters/Probe.svelte'),
         claims: () => import('./chapters/Claims.svelte'),
     },
+    showsSuspicions: true,
 });

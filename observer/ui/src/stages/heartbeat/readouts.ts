@@ -2,7 +2,7 @@
 import type { Readouts } from '../readouts';
 import type { Heartbeats } from './heartbeat';
 
-export const readouts: Readouts<Heartbeats> = (s) => {
-    const count = s.mistakes[s.rules.decides]?.count ?? 0;
-    return [{ label: 'Suspicions of a running server', value: count, alarming: count > 0 }];
+export const readouts: Readouts<Heartbeats> = (_state, _at, _nameOf, suspicions) => {
+    const count = suspicions?.falseSuspicions ?? 0;
+    return [{ label: 'False suspicions', value: count, alarming: count > 0 }];
 };

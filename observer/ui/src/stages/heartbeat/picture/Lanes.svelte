@@ -175,7 +175,7 @@
             };
         } else if (gap?.length && !isRule) measure = { ...gap, text: `${formatDuration(gap.length)} gap` };
         else if (pause) measure = { ...pause, text: `silent for ${formatDuration(pause.to - pause.from)}` };
-        else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.race?.node === row.peer))
+        else if (ruler?.fromNode === row.peer || (ruler?.fromNode === 0 && s.silenced?.node === row.peer))
             measure = { from: ruler.fromNs, to: Math.min(at, ruler.toNs), text: at >= ruler.toNs ? ruler.say : '' };
 
         return {
@@ -242,7 +242,7 @@
     const primary = $derived(
         (show.has('failover') ? hypotheticalPrimary(s, peers, at) : show.has('primary') ? peers[0] : 0) ?? 0,
     );
-    const former = $derived(!asking && s.race?.node === primary - 1 ? primary - 1 : 0);
+    const former = $derived(!asking && s.silenced?.node === primary - 1 ? primary - 1 : 0);
     const primaryBadgeY = (peer: number): number => serverY(peer) - disc.r - font * 0.95;
     /**
      * The periods in which the old and the new primary are active. They can overlap, because the old primary is never
@@ -274,7 +274,7 @@
     function laneForMarker(bead: Bead): Lane | undefined {
         const own = laneOfEvent(s, lanes, bead);
         if (bead.at === 'crash') return (sandbox && own) ?? lanes.find((lane) => lane.crashedAt !== undefined);
-        const silent = lanes.findLast((lane) => lane.peer === last.state.race?.node);
+        const silent = lanes.findLast((lane) => lane.peer === last.state.silenced?.node);
         const named = silenceParts.includes(bead.at);
         return (named ? (silent ?? lanes.at(-1)) : own) ?? lanes.find((lane) => lane.peer === bead.node) ?? lanes[0];
     }

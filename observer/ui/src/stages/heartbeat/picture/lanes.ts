@@ -162,9 +162,9 @@ export function earlierCrashPeriod(
         const { timeout } = rulesOf(s, monitor);
         return { from: truth.since - 0.4 * timeout, to: truth.since + 1.2 * timeout };
     }
-    const race = s.race;
-    if (!show.has('earlier-crash') || !race || race.node === row.peer) return undefined;
-    const last = beliefs?.[race.node]?.heard.findLast((beat) => beat.at <= race.began + s.delay);
+    const { silenced } = s;
+    if (!show.has('earlier-crash') || !silenced || silenced.node === row.peer) return undefined;
+    const last = beliefs?.[silenced.node]?.heard.findLast((beat) => beat.at <= silenced.at + s.delay);
     const shift = (beliefs?.[row.peer]?.heardAt ?? 0) - (last?.at ?? 0);
     return last && { from: usual.from + shift, to: usual.to + shift };
 }
