@@ -12,6 +12,9 @@
 
 #include "timeline/timeline.h"
 
+/* Before this edition, each story judged suspicions by rules of its own. */
+enum { EDITION_WITH_ONE_JUDGMENT = 12 };
+
 struct suspicions;
 
 enum opinion { OPINION_NONE, OPINION_ALIVE, OPINION_SUSPECTED, OPINION_DEAD };

@@ -58,11 +58,27 @@ uint32_t swim_removed_by(const struct swim_lists *lists, const struct story_run 
     return all_nodes(run) & ~(lists->alive[node] | lists->suspected[node]);
 }
 
+/* Older editions also called a death false if its member had restarted but not yet announced its
+ * new generation. Hand-ins from those editions keep the credit that this earned. */
+static bool was_false_in_its_edition(const struct story_run *run, const struct story_event *e)
+{
+    const Gossip__Belief *belief = STORY_AS(e, gossip__belief);
+    if (!run->plan->edition || run->plan->edition >= EDITION_WITH_ONE_JUDGMENT ||
+        plan_outage_at(run->plan, belief->about, e->at))
+        return false;
+    while (e-- > run->events) {
+        const Gossip__Said *said = STORY_AS(e, gossip__said);
+        if (said && e->node == belief->about)
+            return said->generation == belief->generation;
+    }
+    return false;
+}
+
 bool swim_is_false_death(const struct story_run *run, const struct story_event *e)
 {
     const struct episode *episode = suspicions_at(run->suspicions, e->ordinal, UNTIL_DEAD);
     if (!episode || !episode->is_false[UNTIL_DEAD])
-        return false;
+        return episode && was_false_in_its_edition(run, e);
     /* The plan shows what the events cannot: a pause that never ends is as good as a crash. */
     const Edit__Fault *outage = plan_outage_at(run->plan, episode->peer, e->at);
     return !outage || isfinite(fault_end(outage));

@@ -56,12 +56,26 @@ static struct suspicion *open_suspicion(const struct watch *w, double at)
     return last && last->to > at ? last : NULL;
 }
 
+/* Older editions expected a heartbeat even from a server that was paused before it could start up.
+ * Hand-ins from those editions keep the credit that this earned. */
+static bool was_false_in_its_edition(const struct story_run *run, const struct watch *w,
+                                     double crash, double at)
+{
+    const double restart = heartbeat_restart_after(run->plan, w->server, crash);
+    return run->plan->edition && run->plan->edition < EDITION_WITH_ONE_JUDGMENT && w->n_beats &&
+           at > restart + w->beats[0].interval + run->figure->send_ms + run->figure->latency_ms &&
+           plan_outage_at(run->plan, w->server, restart) &&
+           plan_next_crash(run->plan, w->server, restart) > at;
+}
+
 static void add_suspicion(struct story_run *run, struct watch *w, double at,
                           const struct episode *e)
 {
-    const double took = (double)(e->reached[UNTIL_SUSPECTED].ns - e->crashed_ns) / NS_PER_MS;
+    const double crash = at - (double)(e->reached[UNTIL_SUSPECTED].ns - e->crashed_ns) / NS_PER_MS;
+    const bool is_false =
+        e->is_false[UNTIL_SUSPECTED] || was_false_in_its_edition(run, w, round(crash), at);
     const struct suspicion s = {at, plan_next_crash(run->plan, MONITOR, at),
-                                e->is_false[UNTIL_SUSPECTED] ? (double)INFINITY : at - took};
+                                is_false ? (double)INFINITY : crash};
     POOL_APPEND(run->pool, w, suspicions, s);
 }
 
@@ -170,6 +184,8 @@ static void draw_silence(struct story_run *run, const struct watch *w)
 static void tell(struct story_run *run)
 {
     struct teller t = {run, .restart_claimed_at = -INFINITY};
+    for (uint32_t node = 1; node <= run->figure->n_lanes; node++)
+        t.watches[node].server = node;
     STORY_EACH(run, e)
     {
         const Orrery__Move *move = STORY_AS(e, orrery__move);
@@ -187,10 +203,8 @@ static void tell(struct story_run *run)
         else if (move && figure_lane(run->figure, move->of))
             draw_opinion(&t, e, move);
     }
-    for (uint32_t node = 1; node <= run->figure->n_lanes; node++) {
-        t.watches[node].server = node;
+    for (uint32_t node = 1; node <= run->figure->n_lanes; node++)
         draw_starts(run, node, run->now);
-    }
     draw_silence(run, &t.watches[FIRST_SERVER]);
     heartbeat_conclude(run, t.watches);
 }
