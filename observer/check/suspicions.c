@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { MONITORED_NODES_MAX = 16384, EPISODES_KEPT = 16384 };
+enum { MONITORED_NODES_MAX = 16384, EPISODES_KEPT = 16384, FAULTS_KEPT = 16 };
 enum { STALL_NS = 250000000 }; /* A timer that fires this late shows that its node was stalled. */
 enum { WAKE_DEADLINE = 1, SPAWN_BASE_LATENCY = 7 }; /* Field numbers in event.proto. */
 
@@ -175,13 +175,31 @@ static void reach(struct suspicions *m, struct episode *episode, const struct mo
     }
 }
 
-/* Keeps the open episodes and the newer half of the others. */
+/* Frees the notices of old crashes, and returns the oldest fault whose details are kept. */
+static size_t forget_old_faults(struct suspicions *m)
+{
+    size_t oldest = m->n_faults - 1;
+    for (size_t seen = 0; oldest > 0 && seen < FAULTS_KEPT; oldest--)
+        seen += m->faults[oldest].kind != DETECTED_COMMAND;
+    for (size_t i = oldest; i-- > 0 && oldest - i <= RECENT_FAULTS;) {
+        free(m->faults[i].notices);
+        m->faults[i].notices = NULL;
+        m->faults[i].n_notices = 0;
+    }
+    return oldest;
+}
+
+/* Drops the finished episodes of old faults, and in a busy run the older half of the others. */
 static void forget_old_episodes(struct suspicions *m)
 {
+    const size_t oldest = forget_old_faults(m);
+    const size_t first = m->n_episodes < EPISODES_KEPT ? 0 : m->n_episodes / 2;
     size_t kept = 0;
     for (size_t i = 0; i < m->n_episodes; i++) {
         const struct episode episode = m->episodes[i];
-        if (episode.ended.ordinal && i < m->n_episodes / 2)
+        const bool is_old = episode.fault && episode.fault < oldest &&
+                            episode.ended.ordinal < m->faults[oldest].began.ordinal;
+        if (episode.ended.ordinal && (is_old || i < first))
             continue;
         m->episodes[kept++] = episode;
         if (!episode.ended.ordinal)
@@ -208,7 +226,7 @@ static void begin_episode(struct suspicions *m, struct monitor *monitor, uint32_
                           uint32_t source, struct moment now)
 {
     if (m->n_episodes == m->episodes_room) {
-        if (m->forgets && m->n_episodes >= EPISODES_KEPT)
+        if (m->forgets)
             forget_old_episodes(m);
         size_t room = 2 * m->n_episodes + 1;
         if (room > m->episodes_room) {
