@@ -1,18 +1,22 @@
 // Tests the quorum reducer on a recorded run. Ten writes with W = 1 are each read 0 or 100 ms later. A write and a read
 // with W = R = 2 follow.
-import { create } from '@bufbuild/protobuf';
+import { create, type DescMessage, type MessageInitShape } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
+import type { Happening } from '../src/model/happening';
 import { layoutChart, placeDots } from '../src/stages/quorum/staleness-chart';
 import { apply, isTrialKey, quorum, replicaNodes, type Quorum } from '../src/stages/quorum/quorum';
 import {
     countReplies,
+    isConcurrent,
     isStale,
     displayedKey,
     staleProbability,
     latestRead,
     quorumOverlap,
     latestWrite,
+    replicaLabel,
 } from '../src/stages/quorum/scene';
+import * as wire from '../src/wire/gen/quorum_pb';
 import { MessageSchema, type Message } from '../src/wire/gen/quorum_pb';
 import { happenings } from './recorded';
 
@@ -74,6 +78,52 @@ describe('a write and a read with W = R = 2', () => {
         const confirmed = stateAt(write.finishedAt);
         expect(latestWrite(confirmed)?.exchanges.filter((leg) => leg.replyReceivedAt > 0)).toHaveLength(2);
         expect([1, 2, 3].filter((n) => confirmed.versions[n]?.x === 1).length).toBeGreaterThanOrEqual(2);
+    });
+});
+
+describe('concurrent writes on the two sides of a partition', () => {
+    const key = new TextEncoder().encode('x');
+    const dotOf = (node: number) => ({ node, life: 1, counter: 1n });
+    let ns = 0;
+    function emit<T extends DescMessage>(node: number, schema: T, fields: MessageInitShape<T>): Happening {
+        const body = schema.typeName === 'quorum.Message' ? 'send' : 'trace';
+        const event = { body: { case: body, value: { to: [] } } };
+        return { ns: ++ns, node, body, type: schema.typeName, message: create(schema, fields), event } as never;
+    }
+    function store(from: number, call: bigint, writers: number[], replicas: number[], purpose = wire.Purpose.WRITE) {
+        const stored = { coordinator: from, call, key, writes: BigInt(writers.length), purpose };
+        return [
+            emit(from, MessageSchema, { kind: { case: 'store', value: { call, key, versions: writers.map(dotOf) } } }),
+            ...replicas.map((node) => emit(node, wire.StoredSchema, stored)),
+        ];
+    }
+    const write = (node: number, replicas: number[]): Happening[] => [
+        emit(node, wire.AskedSchema, { call: 1n, key, verb: wire.Verb.SET }),
+        emit(node, wire.WritesSchema, { call: 1n, key, writes: 1n, version: dotOf(node) }),
+        ...store(node, 1n, [node], replicas),
+        emit(node, wire.ConfirmedSchema, { call: 1n, key, writes: 1n }),
+    ];
+    const split = [...write(2, [2, 3]), ...write(1, [1])].reduce(apply, quorum.initial);
+    const replicasOf = (s: Quorum) =>
+        [1, 2, 3].map((n) => [replicaLabel(s, n, 'x'), isConcurrent(s, n, latestWrite(s)!)]);
+
+    it('give the replicas different versions, until a repair merges them', () => {
+        expect(replicasOf(split).join(' ')).toBe('v1’,false v1,true v1,true');
+        const repaired = store(5, 9n, [1, 2], [1, 2], wire.Purpose.REPAIR).reduce(apply, split);
+        expect(replicasOf(repaired).join(' ')).toBe('v2,false v2,false v1,true');
+    });
+    it.each([
+        { writers: [2], stale: true },
+        { writers: [1], stale: false },
+        { writers: [1, 2], stale: false },
+    ])('make a read stale only if it lacks the later write: $writers', ({ writers, stale }) => {
+        const answer = { call: 2n, key, writes: BigInt(writers.length), versions: writers.map(dotOf) };
+        const read = [
+            emit(2, wire.AskedSchema, { call: 2n, key, verb: wire.Verb.READ }),
+            emit(2, wire.AnsweredSchema, answer),
+        ];
+        const s = read.reduce(apply, split);
+        expect(isStale(s, latestRead(s)!)).toBe(stale);
     });
 });
 

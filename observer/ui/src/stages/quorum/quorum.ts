@@ -23,6 +23,7 @@ import type { Reducer } from '../../model/fold';
 import { updateProcesses, processKinds, newProcess, type Process } from '../../model/processes';
 import { afterCommand, type Cuts } from '../shared/links';
 import { updateRepairs, type Repairs } from './repairs';
+import { updateVectors, type Dot, type Vector, type Vectors } from './vectors';
 
 /** The round trip between a coordinator and one replica. A time is zero until that step has happened. */
 export interface ReplicaExchange {
@@ -37,6 +38,7 @@ export interface ReplicaExchange {
     replyReceivedAt: number;
     writes: number; // The version that the replica returned, as a count of writes to the key.
     values?: readonly string[]; // The values that the replica returned.
+    vector?: Vector; // The writes that those values include.
     event: number; // The request's send event, or its receive event once it has arrived.
 }
 
@@ -51,6 +53,8 @@ export interface Request {
     pair: number;
     writes: number; // The version that was written or read, as a count of writes to the key.
     earlierWrites?: number; // The part of `writes` that other writers made, or this coordinator before it restarted.
+    dot?: Dot; // A write has one once it has been sent.
+    vector?: Vector; // The writes whose values a read returned.
     values: readonly string[]; // If a read found siblings, GET returns the first one.
     startedAt: number;
     finishedAt: number; // Zero until the client gets a response.
@@ -125,6 +129,7 @@ export interface Quorum {
     settings: Settings;
     // The stored version numbers, indexed by node and then by key.
     versions: Readonly<Record<number, Readonly<Record<string, number>>>>;
+    vectors: Vectors;
     requests: readonly Request[]; // Oldest first.
     writeBacks: Repairs;
     trials: readonly Trial[];
@@ -155,6 +160,7 @@ const initial: Quorum = {
     members: [],
     settings: defaultSettings,
     versions: {},
+    vectors: { sent: [], stored: [] },
     requests: [],
     writeBacks: [],
     trials: [],
@@ -335,6 +341,7 @@ function onWriteSent(s: Quorum, h: Happening, m: Writes): Quorum {
     return updateRequest(s, h.node, Number(m.call), () => ({
         writes: own + earlierWrites,
         earlierWrites,
+        dot: m.version,
         event: h.ordinal,
     }));
 }
@@ -348,6 +355,7 @@ function onReadAnswered(s: Quorum, h: Happening, m: Answered): Quorum {
     const key = utf8.decode(m.key);
     const next = updateRequest(s, h.node, Number(m.call), (r) => ({
         ...completionFields(r, h, m),
+        vector: m.versions,
         values: m.versions
             .filter((v) => !v.deleted)
             .toSorted((a, b) => Number(b.counter - a.counter))
@@ -467,6 +475,7 @@ function onSend(s: Quorum, h: Happening, to: readonly number[], m: Message): Quo
             replyEvent: h.ordinal,
             writes: countWrites(kind.value.versions),
             values: valuesIn(kind.value.versions),
+            vector: kind.value.versions,
         }));
     return s;
 }
@@ -632,7 +641,8 @@ function onCommand(s: Quorum, h: Happening, command: Command | undefined): Quoru
 export function apply(before: Quorum, h: Happening): Quorum {
     const body = h.event.body;
     const processes = updateProcesses(before.processes, h, () => newProcess);
-    const s = { ...before, processes, writeBacks: updateRepairs(before.writeBacks, h) };
+    const [writeBacks, vectors] = [updateRepairs(before.writeBacks, h), updateVectors(before.vectors, h)];
+    const s = { ...before, processes, writeBacks, vectors };
     const message = h.message?.$typeName === 'quorum.Message' ? (h.message as Message) : undefined;
     switch (body.case) {
         case 'start':

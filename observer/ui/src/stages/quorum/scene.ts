@@ -1,6 +1,7 @@
 // Selects the write and the read that the picture shows.
 import type { Trip } from '../shared/flights';
 import { isTrialKey, type Batch, type Quorum, type ReplicaExchange, type Request } from './quorum';
+import { includes, storedVector, type Vector } from './vectors';
 
 /** Returns the request to one replica and that replica's reply, as far as they have been sent. */
 export function tripsOf({ coordinator }: Request, leg: ReplicaExchange): { request?: Trip; reply?: Trip } {
@@ -34,6 +35,30 @@ export function latestRead(s: Quorum, key = displayedKey(s)): Request | undefine
 
 export const versionLabel = (writes: number): string => (writes > 0 ? `v${writes}` : 'none');
 
+const writesTo = (s: Quorum, key: string): Request[] => s.requests.filter((r) => r.write && r.key === key && r.dot);
+const newestIn = (writes: Request[], vector: Vector): number =>
+    writes.findLastIndex(({ dot }) => dot && includes(vector, dot));
+
+/** Concurrent writes can get the same number, so those of the second coordinator are marked with a prime, as in v1’. */
+export function distinctLabel(s: Quorum, key: string, version: number, vector: Vector = []): string {
+    const rivals = writesTo(s, key).filter(({ writes }) => writes === version);
+    const coordinators = [...new Set(rivals.map(({ coordinator }) => coordinator))];
+    const rank = coordinators.indexOf(rivals[newestIn(rivals, vector)]?.coordinator ?? 0);
+    return versionLabel(version) + '’'.repeat(Math.max(0, rank));
+}
+
+export const requestLabel = (s: Quorum, { key, writes, dot, vector }: Request): string =>
+    distinctLabel(s, key, writes, dot ? [dot] : vector);
+
+export const replicaLabel = (s: Quorum, node: number, key: string): string =>
+    distinctLabel(s, key, s.versions[node]?.[key] ?? 0, storedVector(s.vectors, node, key));
+
+/** Whether a replica lacks a write, although its own version's number is at least as high. */
+export function isConcurrent(s: Quorum, node: number, { key, dot, writes }: Request): boolean {
+    const vector = storedVector(s.vectors, node, key);
+    return !!dot && !!vector && !includes(vector, dot) && (s.versions[node]?.[key] ?? 0) >= writes;
+}
+
 /** The newest acknowledged version of a key. */
 export const acknowledgedVersion = (s: Quorum, key: string): number =>
     Math.max(
@@ -42,16 +67,14 @@ export const acknowledgedVersion = (s: Quorum, key: string): number =>
     );
 
 /** A read is stale only if it missed a write that had been acknowledged before the read began. */
-export const isStale = (s: Quorum, read: Request): boolean =>
-    s.requests.some(
-        (r) =>
-            r.write &&
-            r.key === read.key &&
-            r.finishedAt > 0 &&
-            !r.failed &&
-            r.finishedAt <= read.startedAt &&
-            r.writes > read.writes,
+export function isStale(s: Quorum, read: Request): boolean {
+    const writes = writesTo(s, read.key);
+    const returned = read.vector ? newestIn(writes, read.vector) : Infinity;
+    return writes.some(
+        (r, i) =>
+            r.finishedAt > 0 && !r.failed && r.finishedAt <= read.startedAt && (r.writes > read.writes || i > returned),
     );
+}
 
 /** Counts the replies toward a request's quorum. A node that stores a hint counts only in a sloppy quorum. */
 export const countReplies = (s: Quorum, r: Request): number =>

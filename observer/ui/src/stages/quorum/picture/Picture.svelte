@@ -3,7 +3,7 @@
     import type { LiveView } from '../../../walk/picture';
     import { nodeName } from '../../../model/format';
     import { coordinatorOf, requestButtons } from '../requests';
-    import { hintLabel, versionLabel, focusedKey } from '../scene';
+    import { hintLabel, replicaLabel, focusedKey } from '../scene';
 
     export const parts = [
         ...['reader', 'quorums', 'overlap', 'sizes', 'rule', 'history', 'single-copy'], // parts of the cluster diagram
@@ -18,8 +18,8 @@
         parts: (s) => (replicaNodes(s).length <= 7 ? ['reader', 'quorums', 'overlap'] : undefined),
         describe(s, node) {
             if (!replicaNodes(s).includes(node)) return hintLabel(s, node, nodeName);
-            const version = s.versions[node]?.[focusedKey(s)];
-            return version ? `replica with ${versionLabel(version)}` : 'replica';
+            const key = focusedKey(s);
+            return s.versions[node]?.[key] ? `replica with ${replicaLabel(s, node, key)}` : 'replica';
         },
         taskButtons: (s) => requestButtons(s, true),
         recipient: (s, command) => coordinatorOf(s, command.includes(' SET ')),
