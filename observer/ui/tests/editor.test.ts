@@ -5,9 +5,12 @@ import { render } from 'svelte/server';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Session } from '../src/model/session.svelte';
 import { Editor } from '../src/guide/editable/editor.svelte';
+import type { Flight } from '../src/guide/editable/flights';
+import type { Point } from '../src/guide/editable/geometry';
 import { OutcomeMap } from '../src/guide/editable/outcome-map.svelte';
 import { changeFault, withFault } from '../src/guide/editable/plan';
 import Rules from '../src/guide/editable/Rules.svelte';
+import { chooseFlight } from '../src/guide/editable/targets';
 import { AnswerSchema, FigureSchema, PlanSchema, type Ask, type Plan } from '../src/wire/gen/edit_pb';
 
 /* Under the first choice, a crash from 500 to 599 ms is unsafe. So is any pause, which the attack never tries. */
@@ -234,6 +237,23 @@ it('undoes one whole gesture at a time, and takes back a canceled or refused one
         expect([editor.simulated.planText, editor.failure]).toEqual([`rule 0 at ${at}`, '']);
     }
     expect(editor.history.canUndo).toBe(false);
+});
+
+it.each(['startReal', 'startAttack'] as const)('forgets an earlier error on %s', async (start) => {
+    const { editor } = await open();
+    await answered(editor.commit(crashAt(-1)));
+    expect(editor.failure).not.toBe('');
+    await answered(editor[start]());
+    expect(editor.failure).toBe('');
+});
+
+it('gives a touch on a label to its own arrow, unless another arrow is right under the finger', () => {
+    const upright = (label: string, x: number) => ({ arrow: { label }, line: [0, 100].map((y) => [x, y]) }) as Flight;
+    const flights = [upright('write', 100), upright('ack', 130)];
+    const label = { x: 60, y: 43, width: 80, height: 14, text: 'write', tone: 0 };
+    const touch = (...point: Point) => chooseFlight(flights, [label], point, 18)?.arrow.label;
+    expect([62, 120, 128].map((x) => touch(x, 50))).toEqual(['write', 'write', 'ack']);
+    expect([62, 120].map((x) => touch(x, 80))).toEqual([undefined, 'ack']);
 });
 
 it('keeps the selected handle’s track until something else changes', async () => {

@@ -35,6 +35,7 @@ const editable = guideNames.flatMap((lab) => {
 });
 for (const figure of ['just-commit', 'break-it', 'what-if']) writeGuide(figure, 'two-phase-commit', [figure]);
 writeGuide('timeout', 'heartbeat', ['timeout']);
+writeGuide('threshold', 'circuit-breaker', ['threshold']);
 
 process.env.ORRERY_LABS = labs;
 const own = await ownObserver();
@@ -161,6 +162,20 @@ it('a finger drags a handle in any direction, and scrolls the page from anywhere
     await swipe(page, [x, y], [x, y - 150]);
     await expect.poll(top, { timeout: 60_000 }).toBeLessThan(before - 50);
     expect(await planOf(figure)).toBe(plan);
+});
+
+it('a tapped tool does not leave its explanation open', async () => {
+    const { figure } = await read('break-it', hand);
+    const tool = figure.getByRole('button', { name: 'pause it', exact: true });
+    await tool.tap();
+    await tool.and(figure.locator('[aria-pressed=true]')).waitFor();
+    await expect.poll(() => tool.evaluate((it) => getComputedStyle(it, '::after').content)).toBe('none');
+});
+
+it('a long verdict fits its row when it is first drawn', async () => {
+    const { figure } = await read('threshold', { width: 1366, height: 768 });
+    const verdict = figure.locator('header:not(.narrow) > .outcome');
+    await expect.poll(() => verdict.evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThan(2);
 });
 
 it('every gesture has a key, and the keys appear on focus', async () => {

@@ -70,6 +70,20 @@ it('keeps each plan within reach of Back', async () => {
     expect(complaints).toEqual([]);
 });
 
+it('still calls an edited example an example after a reload', async () => {
+    const { page, complaints } = await open(browser, desk, 'dark');
+    const intro = page.getByRole('region', { name: 'About this link' });
+    await visit(page, own.address, start);
+    await page.getByRole('button', { name: 'Examples' }).click();
+    await page.getByRole('navigation', { name: 'Example questions' }).getByRole('link').first().click();
+    await intro.getByText('Example question', { exact: true }).waitFor();
+    await page.getByLabel('Add a request').selectOption('Joe pays Amy $50');
+    await page.waitForURL(/request\+1/);
+    await page.reload();
+    await intro.getByText('Edited from the example question').waitFor();
+    expect(complaints).toEqual([]);
+});
+
 it('explains a link that cannot be opened, and leaves it in the address bar', async () => {
     const { page } = await open(browser, desk, 'light');
     await visit(page, own.address, start);

@@ -2,17 +2,17 @@
 <script lang="ts">
     import type { Figure, Picture } from '../../wire/gen/edit_pb';
     import { formatDial } from '../editable/words';
-    import type { Link } from './link';
+    import { addressOf, type Link } from './link';
 
     interface Props {
         link: Link;
         figure: Figure;
         picture: Picture; // Of the link's plan.
-        isExample: boolean;
+        example: Link | undefined; // The example that has the link's title and note.
         isEdited: boolean;
         onrestore: () => void;
     }
-    let { link, figure, picture, isExample, isEdited, onrestore }: Props = $props();
+    let { link, figure, picture, example, isEdited, onrestore }: Props = $props();
 
     const rules = $derived(
         figure.rules.flatMap(({ say, choices }, i) => {
@@ -21,13 +21,18 @@
         }),
     );
     const dial = $derived(picture.plan?.dial ?? 0);
+    const source = $derived.by(() => {
+        if (!example) return 'The author of this link wrote:';
+        const isUnchanged = addressOf(example) === addressOf({ ...link, planText: picture.planText });
+        return isUnchanged ? 'Example question' : 'Edited from the example question';
+    });
 </script>
 
 <section aria-label="About this link">
     {#if link.title || link.note}
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long note scrolls) -->
         <div tabindex="0" class:stale={isEdited}>
-            <small>{isExample ? 'Example question' : 'The author of this link wrote:'}</small>
+            <small>{source}</small>
             {#if link.title}<h2>{link.title}</h2>{/if}
             {#if link.note}<p>{link.note}</p>{/if}
         </div>

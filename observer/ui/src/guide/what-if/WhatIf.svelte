@@ -121,7 +121,9 @@
             {link}
             {figure}
             {picture}
-            isExample={examples.some((example) => addressOf(example) === addressOf(first))}
+            example={examples.find(
+                (example) => addressOf({ ...example, planText: first.planText }) === addressOf(first),
+            )}
             isEdited={planText !== first.planText}
             onrestore={() => void editor?.load(first.planText)}
         />
