@@ -101,7 +101,7 @@ it('plays each solution for a clicker, on a slide that fits and remembers nothin
     expect(complaints).toEqual([]);
 });
 
-it('lands on a section, and prints the starting pictures with the solutions', async () => {
+it('lands on a section, returns to the reader’s place, and prints the starting pictures with the solutions', async () => {
     const own = await observerWithGuide();
     const { page, complaints } = await open(browser, laptop, 'dark');
     await visit(page, own.address, '#/guide/bank?section=partitions');
@@ -109,6 +109,14 @@ it('lands on a section, and prints the starting pictures with the solutions', as
     const heading = page.locator('#section-partitions:focus');
     const margin = await heading.evaluate((it) => parseFloat(getComputedStyle(it).scrollMarginTop));
     await expect.poll(async () => Math.abs((await heading.boundingBox())!.y - margin)).toBeLessThan(1);
+
+    const sectionTop = async (): Promise<number> =>
+        Math.round((await page.locator('#section-partitions').boundingBox())!.y);
+    await page.evaluate(() => new Promise((done) => (addEventListener('scroll', done), scrollBy(0, -200))));
+    const left = await sectionTop();
+    await page.reload();
+    await loadedFigures(page);
+    await expect.poll(async () => Math.abs((await sectionTop()) - left)).toBeLessThan(2);
 
     await challenge(page, 'block').getByRole('button', { name: 'Show me' }).click();
     await page.locator('.run-verdict', { hasText: 'Stalled' }).waitFor();
