@@ -1,7 +1,7 @@
 // Follows Next through the checklists that the program lists.
 import { create } from '@bufbuild/protobuf';
 import { readFileSync } from 'node:fs';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { parseRoute } from '../src/model/route';
 import type { Session } from '../src/model/session.svelte';
 import { labsInOrder } from '../src/path/contents';
@@ -11,6 +11,8 @@ import { isLabComplete, progressOf, requiredSteps } from '../src/path/lab-progre
 import { nextStep } from '../src/path/next';
 import { Kind, State, type Item } from '../src/path/path';
 import { currentSet } from '../src/path/problem-set.svelte';
+import { isStarted } from '../src/path/started';
+import { browserRecord, type Key } from '../src/progress/record';
 import { ChecklistSchema } from '../src/wire/gen/checklist_pb';
 import { LabGroupSchema, LabSchema } from '../src/wire/gen/lab_pb';
 import { newLearner } from './catalog';
@@ -151,6 +153,40 @@ describe('Next', () => {
             true,
             '5 of 5 exercises solved',
         ]);
+    });
+});
+
+describe('Continue', () => {
+    const [cause, tuning] = ['heartbeat/mutual-suspicion', 'heartbeat/fast-and-accurate'];
+    function save(key: Key, value: unknown): void {
+        browserRecord.set(key, value);
+        onTestFinished(() => browserRecord.set(key, null));
+    }
+
+    it.each([
+        [cause, 'attempt', { packed: 'AA==' }],
+        [tuning, 'settings', ['timeout_ms=300']],
+    ] as const)('returns to %s only while it is half done, even in a complete lab', (name, kind, work) => {
+        const [session, id] = [newLearner(), `task:${name}`];
+        const standing = () => [nextStep(session).item?.id, isStarted(stored(session, id))];
+        save('last item', { id, wallMs: 1 });
+        expect(standing()).toEqual(['walkthrough:heartbeat', false]);
+        save(`${kind} ${name}`, work);
+        expect(standing()).toEqual([id, true]);
+        for (const step of stepsOf(session, ['heartbeat'])) stored(session, step).state = State.DONE;
+        expect(standing()).toEqual([id, true]);
+        expect(nextStep(session, { lab: 'heartbeat' }).item?.id).toBe('guide:foundations');
+        stored(session, id).state = State.DONE;
+        expect(standing()).toEqual(['guide:foundations', false]);
+    });
+
+    it('returns to a half-done item of a problem set, but not to an attempt that was reset', () => {
+        followSet(`#/tasks?item=wal:1&item=${cause}:1`);
+        save('last item', { id: `task:${cause}`, wallMs: 1 });
+        save(`attempt ${cause}`, { packed: 'AA==' });
+        expect(nextStep(newLearner()).item?.id).toBe(`task:${cause}`);
+        save(`attempt ${cause}`, { packed: 'AA==', reset: true });
+        expect(nextStep(newLearner()).item?.id).toBe('walkthrough:wal');
     });
 });
 

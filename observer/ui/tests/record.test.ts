@@ -83,12 +83,14 @@ it('gives a corrected name its work, and continues a saved file in another brows
     here!.set('attempt raft/x', { packed: 'AA==' }, 'Adda');
     here!.set('step raft', 2, 'Adda');
     here!.set('step raft', 4, 'Ada');
+    here!.set('last item', { id: 'task:raft/x', wallMs: 1 }, 'Ada');
     here!.copyFromFormerName('Adda', 'Ada');
     restoreUnfinished(elsewhere!, unfinishedEntries(here!));
     expect([elsewhere!.get('attempt raft/x', 'ada'), elsewhere!.get('step raft', 'ada')]).toEqual([
         { packed: 'AA==' },
         4,
     ]);
+    expect(elsewhere!.get('last item', 'Ada')).toEqual({ id: 'task:raft/x', wallMs: 1 });
     expect(elsewhere!.get('step raft', 'Ben')).toBeUndefined();
 });
 

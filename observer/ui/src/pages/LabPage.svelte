@@ -81,7 +81,7 @@
                                 >In your course</small
                             >{/if}{#if detail}<small>{detail}</small>{/if}</span
                     >
-                    <Ring items={[item]} />
+                    <Ring {item} />
                 </a>
             </li>
         {/each}

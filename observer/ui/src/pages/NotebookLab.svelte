@@ -5,8 +5,7 @@
     import { findItem, itemsOf, overviewHref } from '../path/items';
     import LabMeter from '../path/LabMeter.svelte';
     import { isDone, isOpen, Kind, State } from '../path/path';
-    import { savedStep } from '../path/place.svelte';
-    import { savedSettings } from '../progress/attempts';
+    import { isStarted } from '../path/started';
     import { browserRecord } from '../progress/record';
     import Icon from '../shell/Icon.svelte';
     import type { ChecklistItem } from '../wire/gen/checklist_pb';
@@ -14,15 +13,14 @@
 
     let { session, lab }: { session: Session; lab: Lab } = $props();
 
-    function describeUnfinished({ kind, id, name, wallNs }: ChecklistItem): string {
+    function describeUnfinished(item: ChecklistItem): string {
+        const { kind, id, name } = item;
         const answers = browserRecord.keys('answer').filter((key) => key.startsWith(`answer ${name} `));
         const answered = answers.filter((key) => browserRecord.get(key)).length;
         const streak = Number(browserRecord.get(`streak ${id}`));
-        const moves = browserRecord.get(`moves ${id}`) as { moves?: unknown[] } | undefined;
         if (kind === Kind.GUIDE) return answered > 0 ? `${many(answered, 'prediction')} made` : '';
         if (streak > 0) return `${streak} in a row`;
-        const hasAttempt = browserRecord.get(`attempt ${name}`) ?? moves?.moves?.length ?? savedSettings(name).length;
-        return wallNs > 0n || hasAttempt || savedStep(name) > 1 ? 'Started' : '';
+        return isStarted(item) ? 'Started' : '';
     }
 
     const all = $derived(session.checklists.find((checklist) => checklist.lab === lab.name)?.items ?? []);

@@ -34,6 +34,8 @@ export function markReset(task: string, student: string, reset: boolean): void {
 
 export const canUndoReset = (task: string, student: string): boolean => findAttempt(task, student)?.reset === true;
 
+export const hasAttempt = (task: string): boolean => !!findAttempt(task) && !findAttempt(task)?.reset;
+
 /** The settings that were last tested in a tuning task or in one situation of a design, each as KEY=VALUE. */
 export function savedSettings(task: string): string[] {
     const saved = browserRecord.get(`settings ${task}`);

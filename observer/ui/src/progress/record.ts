@@ -19,7 +19,7 @@ const kinds = {
     moves: ['file', 'tab'],
     results: ['tab'],
     unsent: ['work'],
-    last: [],
+    last: ['file'],
     chosen: [],
     formerly: ['file'],
 } satisfies Record<string, Trait[]>;
