@@ -5,11 +5,13 @@
 #include "cluster/wrap.h"
 #include "lab/catalog/catalog.h"
 #include "lab/catalog/chapter.h"
+#include "lab/catalog/checklist.h"
 #include "lab/catalog/labs.h"
 #include "lab/file/groups.h"
 #include "lab/guide/figure_play.h"
 #include "lab/play.h"
 #include "lab/tasks/design_play.h"
+#include "storage/completions.h"
 #include "storage/notebook.h"
 
 #include <stdio.h>
@@ -32,6 +34,18 @@ static void noted(void *ctx, const Orrery__NotebookEntry *entry)
     char why[300];
     if (!s->read_only && *runs_notebook(s->runs) &&
         !student_record(runs_notebook(s->runs), entry, why, sizeof why))
+        fprintf(stderr, "orrery: %s\n", why);
+}
+
+static void note_show_me(const struct served *s)
+{
+    char id[ITEM_ID_MAX], why[300];
+    Orrery__Completion shown = ORRERY__COMPLETION__INIT;
+    checklist_task_id(s->file.lab->name, id);
+    shown.id = id;
+    shown.shown = true;
+    if (!s->read_only && *runs_notebook(s->runs) &&
+        !completion_record(runs_notebook(s->runs), &shown, s->file.lab->title, why, sizeof why))
         fprintf(stderr, "orrery: %s\n", why);
 }
 
@@ -181,6 +195,8 @@ static void *begin(void *ctx, struct run *run, const Orrery__Open *open,
         served_free(s);
         return NULL;
     }
+    if (open->show_me)
+        note_show_me(s);
     into->line = (const char *)s->line.base;
     return s;
 }

@@ -69,6 +69,16 @@ class Rules(unittest.TestCase):
         result = json.loads(orrery("task", task, "--headless", "--json", "--set", "acks=all", "--set", "min_isr=3").stdout)
         self.assertEqual([condition["met"] for condition in result["conditions"]], [True, False, False])
 
+    def test_impossible_settings_are_refused_in_the_words_of_the_dials(self) -> None:
+        for task, first, second, sentence in (
+            ("raft/election-timeouts", "shortest=900", "longest=850", "is 900 ms, but the maximum is only 850 ms"),
+            ("heartbeat/fast-and-accurate", "interval_ms=500", "timeout_ms=500", "longer than the interval of 500 ms"),
+        ):
+            result = orrery("task", task, "--headless", "--set", first, "--set", second)
+            self.assertEqual(result.returncode, 2)
+            self.assertIn(sentence, " ".join(result.stderr.split()))
+            self.assertNotRegex(result.stderr, r"_ms|\.yaml")
+
     def test_a_rounded_duration_agrees_with_its_verdict(self) -> None:
         verdicts = set()
         for timeout in 1250, 1300, 1350:

@@ -20,6 +20,9 @@ task:
   dials:
     - {name: shortest, title: Minimum election timeout, start: 250, min: 150, max: 3000, step: 50, unit: ms}
     - {name: longest, title: Maximum election timeout, start: 500, min: 150, max: 4000, step: 50, unit: ms}
+  invalid:
+    - if: $shortest > $longest
+      say: The minimum election timeout is $shortest ms, but the maximum is only $longest ms. Lower the minimum or raise the maximum.
   runs: 3
   prepare:
     - until: [{event: raft.Recovered, count: 5, after: run}]

@@ -35,6 +35,11 @@ const char *checklist_state_name(Orrery__ChecklistItem__State state)
     return names[state];
 }
 
+void checklist_task_id(const char *task, char id[ITEM_ID_MAX])
+{
+    (void)snprintf(id, ITEM_ID_MAX, "%s:%s", checklist_kind_name(ITEM_KIND(TASK)), task);
+}
+
 bool checklist_is_break_a_rule(const Orrery__ChecklistItem *item)
 {
     return item->kind == ITEM_KIND(EXPERIMENT) &&
@@ -246,7 +251,10 @@ static void add_task(const struct builder *b, const Orrery__Lab *lab,
         add_item(b, task->design ? ITEM_KIND(DESIGN) : ITEM_KIND(TASK), task->name, task->title);
     item->core = task->design && !task->unlisted && !was_complete_before(b, lab, "1.5");
     item->unlisted = task->unlisted;
-    item->state = task->solved ? ITEM_STATE(DONE) : ITEM_STATE(OPEN);
+    if (task->solved)
+        item->state = ITEM_STATE(DONE);
+    else if (item->state != ITEM_STATE(OPEN)) /* A task's completion records only Show me. */
+        item->state = ITEM_STATE(SHOWN);
     note_work(item, find_latest(b, task->name, ""));
 }
 

@@ -26,6 +26,9 @@ struct walkthrough_work checklist_walkthrough_work(const Orrery__Lab *lab,
                                                    const Orrery__Notebook *notebook,
                                                    entry_filter *counts, const void *ctx);
 
+/* `task` is LAB/NAME. */
+void checklist_task_id(const char *task, char id[ITEM_ID_MAX]);
+
 /* Return words such as "puzzle" and "done". */
 const char *checklist_kind_name(Orrery__ChecklistItem__Kind kind);
 const char *checklist_state_name(Orrery__ChecklistItem__State state);

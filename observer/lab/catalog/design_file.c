@@ -87,16 +87,26 @@ static void reduce_test(struct lab_file *file, Orrery__Task *task)
 static void reduce_texts(struct lab_file *file, Orrery__Design *design)
 {
     KEEP_APPLICABLE(file, design, facts);
-    KEEP_APPLICABLE(file, design, invalid);
     KEEP_APPLICABLE(file, design, worked_solution);
+}
+
+bool settings_are_valid(struct lab_file *file, Orrery__Phrase *const *invalid, size_t n, char *why,
+                        size_t why_size)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (!*invalid[i]->if_ || !*invalid[i]->say) {
+            lab_fault(file, invalid[i], "an entry of invalid needs both if and say");
+        } else if (check_formula(file, invalid[i]->if_)) {
+            (void)snprintf(why, why_size, "%s", invalid[i]->say);
+            return false;
+        }
+    }
+    return true;
 }
 
 bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size)
 {
     Orrery__Task *task = file->lab->task;
-    for (size_t i = 0; i < task->design->n_invalid; i++)
-        if (!*task->design->invalid[i]->if_ || !*task->design->invalid[i]->say)
-            lab_fault(file, task->design->invalid[i], "an entry of invalid needs both if and say");
     reduce_test(file, task);
     reduce_texts(file, task->design);
     for (size_t i = 0; i < task->n_dials; i++)
@@ -105,10 +115,5 @@ bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size)
         (void)check_formula(file, task->conditions[i]->rule);
         (void)check_formula(file, task->conditions[i]->borderline);
     }
-    /* Refused settings may cause errors of their own, so a complete refusal takes precedence. */
-    bool refused =
-        task->design->n_invalid && *task->design->invalid[0]->if_ && *task->design->invalid[0]->say;
-    if (refused)
-        (void)snprintf(why, why_size, "%s", task->design->invalid[0]->say);
-    return !refused;
+    return settings_are_valid(file, task->design->invalid, task->design->n_invalid, why, why_size);
 }

@@ -11,6 +11,12 @@ bool design_check_definitions(struct lab_file *file, char *why, size_t why_size)
 /* Reports a $NAME or $(FORMULA) that is still in one of the file's texts as an error. */
 void design_check_substituted(struct lab_file *file, const char *text);
 
+/* Returns false and sets `why` if an entry of `invalid`, in a design or in any other tuning task,
+ * applies to the chosen settings. Refused settings may cause errors in `file`, so a refusal takes
+ * precedence over those. */
+bool settings_are_valid(struct lab_file *file, Orrery__Phrase *const *invalid, size_t n, char *why,
+                        size_t why_size);
+
 /* Removes every entry whose `if` is false, and reports malformed formulas as errors in `file`.
  * Returns false and sets `why` if the problem refuses the chosen combination of settings. */
 bool design_apply_formulas(struct lab_file *file, char *why, size_t why_size);

@@ -314,7 +314,9 @@ bool task_read(const char *core_path, const Orrery__Lab *core, const char *task,
     }
     buf_free(&saved);
     buf_free(&text);
-    if (!read)
+    const Orrery__Task *parsed = read ? into->lab->task : NULL;
+    if (!read ||
+        (parsed && !settings_are_valid(into, parsed->invalid, parsed->n_invalid, why, why_size)))
         return false;
     if (into->lab->task && into->lab->task->design) {
         /* A situation has the same seed for every student. */

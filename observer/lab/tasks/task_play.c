@@ -206,11 +206,6 @@ void task_play_catch_up(struct task_play *p)
     const Orrery__TaskAttempt *attempt = !p->tests         ? learner->resumed
                                          : learner->review ? &whole_test
                                                            : NULL;
-    /* The last hint gives the solution too, so a teacher sees Show me in the count of hints. */
-    if (learner->show_me && p->hints < p->options.lab->task->n_hints) {
-        p->hints = (uint32_t)p->options.lab->task->n_hints;
-        record_in_notebook(p, false);
-    }
     if (!attempt)
         return;
     char why[200];

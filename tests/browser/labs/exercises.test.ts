@@ -1,4 +1,5 @@
 // Hint and Show me in each kind of exercise. observer/ui/tests/exercises.test.ts checks that every exercise has both.
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { verdict } from '../support/design';
@@ -24,7 +25,7 @@ async function openAt(route: string): Promise<Page> {
     return page;
 }
 
-it('plays the solution of a task without credit, and counts it as every hint', async () => {
+it('plays the solution of a task without credit, and records it as shown instead of as hints', async () => {
     const page = await openAt('#/task/heartbeat/mutual-suspicion');
     await page.getByText('3 of 5 met').waitFor();
     await button(page, 'Show me').click();
@@ -32,16 +33,21 @@ it('plays the solution of a task without credit, and counts it as every hint', a
     await page.getByRole('list', { name: 'Commands' }).getByText('cut n').waitFor();
     await button(page, 'Try it yourself').click();
     await page.getByText('3 of 5 met').waitFor();
-    await page.getByText('Hint 3.').waitFor();
+    await button(page, 'Hint').click();
+    await page.getByText('Hint 1.').waitFor();
+    expect(await page.getByText('Hint 2.').count()).toBe(0);
 
     await go(page, '#/task/heartbeat/fast-and-accurate');
     await page.getByText('the results with the starting settings').waitFor();
     await button(page, 'Show me').click();
     await page.getByText('That is one way.').waitFor();
     expect(await page.getByLabel('Heartbeat interval (ms)').inputValue()).toBe('40');
-    const tasks = JSON.parse(own.orrery('tasks', 'heartbeat', '--json')) as { hints: number; solved: boolean }[];
-    expect(tasks.filter(({ hints }) => hints === 3)).toHaveLength(2);
-    expect(tasks.filter(({ solved }) => solved)).toEqual([]);
+    expect(['heartbeat/mutual-suspicion', 'heartbeat/fast-and-accurate'].map(stateOf)).toEqual(['shown', 'shown']);
+    const file = join(own.folder, 'handed-in');
+    own.orrery('notebook', '--save', file);
+    const grades = own.orrery('grade', file, '--page', join(own.folder, 'grades.html'));
+    expect(grades).toContain(', 1 hint');
+    expect(grades).toContain('pressed Show me in heartbeat/mutual-suspicion');
 });
 
 it('reproduces a hidden bug in the same example for every student, and names no cause', async () => {
@@ -59,7 +65,7 @@ it('reproduces a hidden bug in the same example for every student, and names no 
         expect(await page.getByText('is measured with the wall clock').count()).toBe(0);
     }
     expect(commands.size).toBe(1);
-    expect(stateOf('heartbeat/false-suspicions')).toBe('open');
+    expect(stateOf('heartbeat/false-suspicions')).toBe('shown');
 });
 
 it('speeds through the long wait of a solution', async () => {

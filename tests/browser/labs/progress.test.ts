@@ -103,7 +103,7 @@ it('follows a change of name in another tab, and credits a streak that ends whil
     await page.getByRole('link', { name: /Paxos ballots.*Done/ }).waitFor();
 });
 
-it('returns to tested settings, and to a design that was not submitted', async () => {
+it('returns to tested settings until Start over, and to a design that was not submitted', async () => {
     const tuning = '#/task/heartbeat/fast-and-accurate';
     const { page, observer, complaints } = await start(tuning);
     await page.getByLabel('Timeout (ms)').fill('300');
@@ -122,7 +122,20 @@ it('returns to tested settings, and to a design that was not submitted', async (
     await button(other, 'Submit my design').waitFor();
     await go(other, tuning);
     await other.getByText('Change the settings and test again').waitFor();
-    expect(await other.getByLabel('Timeout (ms)').inputValue()).toBe('300');
+    const timeout = other.getByLabel('Timeout (ms)');
+    expect(await timeout.inputValue()).toBe('300');
+
+    // Neither an address with other settings, which is what Back opens, nor a refused test replaces them.
+    const expectTimeout = (value: string): Promise<void> => expect.poll(() => timeout.inputValue()).toBe(value);
+    await go(other, `${tuning}?set=timeout_ms=400&seed=1`);
+    await expectTimeout('400');
+    await other.getByText('Change the settings and test again').waitFor();
+    await timeout.fill('100');
+    await button(other, 'Test these settings').click();
+    await expectTimeout('300');
+    await button(other, 'Start over').click();
+    await other.getByText('the results with the starting settings').waitFor();
+    expect(await timeout.inputValue()).toBe('1000');
     expect(complaints).toEqual([]);
 });
 

@@ -185,7 +185,8 @@ describe('a sandbox', () => {
         await page.getByRole('article', { name: /^n4: phi/ }).waitFor();
         expect(await page.locator('#runmenu .mono').nth(1).textContent()).toBe('7');
         await page.keyboard.press('2');
-        await page.getByText('Injected bug: short-timeout').waitFor();
+        await page.locator('.flawed', { hasText: 'Injected bug: short-timeout' }).waitFor();
+        await page.getByRole('region', { name: 'About this run' }).getByText('Injected bug: short-timeout').waitFor();
         await expectDrawn(page, 'sandbox-flawed');
         expect(complaints).toEqual([]);
     });

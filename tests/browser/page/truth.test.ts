@@ -285,6 +285,7 @@ describe('a recording', () => {
         await expectDrawn(page, `verdicts-${theme}`);
         expect(await axe(page)).toEqual([]);
         await row('breaks.orr').getByRole('link').click();
+        await page.getByRole('region', { name: 'About this run' }).getByText('Injected bug: ack-before-sync').waitFor();
         const judged = page.getByRole('region', { name: 'Check results' });
         const worst = judged.locator('.checks li').first();
         await worst.filter({ hasText: 'history: durability' }).waitFor();

@@ -1,18 +1,19 @@
-<!-- The first thing that the reader of a share link sees: how the run differs from an ordinary cluster, and what the
-     link's author wrote about it. -->
+<!-- The first thing that the reader of a share link, a recording or a sandbox sees: how the run differs from an ordinary
+     cluster, and what a link's author wrote about it. -->
 <script lang="ts">
     import type { Session } from '../model/session.svelte';
     import type { LinkIntro } from '../wire/gen/recording_pb';
 
-    let { session, intro }: { session: Session; intro: LinkIntro } = $props();
+    let { session, intro }: { session: Session; intro: LinkIntro | undefined } = $props();
     let hidden = $state(false);
     // A lab's own bugs are known only from its events, which omit a bug that the learner has to find.
-    const bugs = $derived([...new Set([...intro.bugs, ...[...session.flaws.values()].flat()])]);
-    const words = $derived(intro.title || intro.note);
+    const bugs = $derived([...new Set([...(intro?.bugs ?? []), ...[...session.flaws.values()].flat()])]);
+    const { title = '', note = '', settings = [] } = $derived<Partial<LinkIntro>>(intro ?? {});
+    const words = $derived(title || note);
 </script>
 
-{#if !hidden && (words || bugs.length > 0 || intro.settings.length > 0)}
-    <section class="banner link-intro" class:bad={bugs.length > 0} aria-label="About this link">
+{#if !hidden && (words || bugs.length > 0 || settings.length > 0)}
+    <section class="banner link-intro" class:bad={bugs.length > 0} aria-label="About this {intro ? 'link' : 'run'}">
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long note scrolls) -->
         <div tabindex="0">
             {#if bugs.length > 0}
@@ -21,13 +22,13 @@
                     protocol.
                 </p>
             {/if}
-            {#if intro.settings.length > 0}
-                <p><b>Changed {intro.settings.length > 1 ? 'settings' : 'setting'}:</b> {intro.settings.join(', ')}</p>
+            {#if settings.length > 0}
+                <p><b>Changed {settings.length > 1 ? 'settings' : 'setting'}:</b> {settings.join(', ')}</p>
             {/if}
             {#if words}
                 <p>
                     <span>The author of this link wrote:</span>
-                    <q><b>{intro.title}</b>{intro.title && intro.note ? ' · ' : ''}{intro.note}</q>
+                    <q><b>{title}</b>{title && note ? ' · ' : ''}{note}</q>
                 </p>
             {/if}
         </div>
