@@ -61,11 +61,24 @@ describe.runIf(site !== '')('the real content', () => {
         ['teacher', 'page: Teach'],
         ['Unique IDs', 'assignment: Unique IDs'],
         ['raft sandbox', 'sandbox: Raft'],
+        ['Attention', 'lab: Attention'],
+        ['rate limiting', 'lab: Rate Limiting Algorithms'],
+        ['Hand in', 'page: Graded exercises'],
     ])('answers “%s” with %s', (query, ...first) => expect(titles(query).slice(0, first.length)).toEqual(first));
 
     it.each(['', ' the ', '(*[\\', 'zzzzzz', 'zzzzzz tree'])('finds nothing for “%s”', (query) =>
         expect(titles(query)).toEqual([]),
     );
+
+    it('finds each task and puzzle by its title', () => {
+        const items = session.checklists.flatMap((checklist) => checklist.items);
+        const wanted = items.filter(({ id, needsModel }) => /^(task|puzzle):/.test(id) && !needsModel);
+        expect(wanted.length).toBeGreaterThan(100);
+        const isFound = (title: string) =>
+            titles(title).some((hit) => hit.startsWith('exercise') && hit.endsWith(title));
+        expect(wanted.map(({ title }) => title).filter((title) => !isFound(title))).toEqual([]);
+        expect(titles('Two servers suspect each other')[0]).toBe('exercise: Two servers suspect each other');
+    });
 
     it('defines every term in sentences, the first of which names it', () => {
         const terms = [...session.labs, ...session.chapters, ...guides].flatMap((source) => source.terms);

@@ -9,13 +9,15 @@ import type { Session } from '../model/session.svelte';
 import { hasOnlyGuide, labsInOrder, numberOf } from '../path/contents';
 import { courses, semester } from '../path/courses';
 import { courseHref } from '../path/following';
-import { guideHref, overviewHref, whatIfHref } from '../path/items';
+import { findItem, guideHref, overviewHref, whatIfHref } from '../path/items';
+import { Kind as ItemKind } from '../path/path';
 import { planHref, problemSetHref, weeks } from '../semester/weeks';
 import type { Guide } from '../wire/gen/guide_pb';
 import type { Protocol } from '../wire/gen/session_pb';
 import type { Searchable } from './matcher';
 
-export type Kind = 'definition' | 'lab' | 'sandbox' | 'what-if' | 'assignment' | 'course' | 'page' | 'section';
+export type Kind =
+    'definition' | 'lab' | 'sandbox' | 'what-if' | 'assignment' | 'course' | 'page' | 'section' | 'exercise';
 
 export interface Document extends Searchable {
     kind: Kind;
@@ -95,6 +97,19 @@ function labs(session: Session): Document[] {
         href: hasOnlyGuide(session, name) ? guideHref(name) : overviewHref(name),
         lab: name,
     }));
+}
+
+/** Challenges have no titles, and programming assignments have results of their own. */
+function exercises(session: Session): Document[] {
+    const leftOut = [ItemKind.WALKTHROUGH, ItemKind.GUIDE, ItemKind.CHALLENGE, ItemKind.ASSIGNMENT];
+    const all = session.checklists.flatMap(({ items }) => items).filter(({ kind }) => !leftOut.includes(kind));
+    return all.flatMap(({ id, title }): Document[] => {
+        const item = findItem(session, id);
+        if (!item) return [];
+        const where = session.titleOf(item.lab);
+        const text = { aliases: [title], context: `exercise ${where}`, passages: [item.note ?? ''] };
+        return [{ kind: 'exercise', title: item.title, ...text, where, href: item.href, lab: item.lab }];
+    });
 }
 
 function sandboxes(session: Session, protocols: readonly Protocol[]): Document[] {
@@ -195,8 +210,8 @@ const pages: [title: string, href: string, aliases: string[], text: string][] = 
     [
         'Graded exercises',
         routeText({ page: 'tasks' }),
-        ['exercises', 'problem sets', 'tasks'],
-        'These exercises are checked by Orrery, so a teacher can grade them.',
+        ['exercises', 'problem sets', 'tasks', 'hand in', 'submit'],
+        'Solve exercises that a teacher can grade, and save a file to hand in.',
     ],
     [
         'Sandbox',
@@ -205,7 +220,7 @@ const pages: [title: string, href: string, aliases: string[], text: string][] = 
         'Start a cluster of any protocol, and break it.',
     ],
     ['Glossary', routeText({ page: 'glossary' }), ['terms', 'definitions'], 'Browse every term that the labs teach.'],
-    ['Notebook', routeText({ page: 'notebook' }), ['progress', 'hand-in'], 'Review your work, and hand it in.'],
+    ['Notebook', routeText({ page: 'notebook' }), ['progress'], 'Review your work, and save or import a copy.'],
     ['Recordings', routeText({ page: 'recordings' }), [], 'Replay, check or export an earlier run.'],
 ];
 
@@ -214,6 +229,7 @@ export function catalogOf(session: Session, guides: readonly Guide[], protocols:
     return [
         ...definitions(session, guides),
         ...labs(session),
+        ...exercises(session),
         ...sandboxes(session, protocols),
         ...whatIfs(session),
         ...assignments(session),

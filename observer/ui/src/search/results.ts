@@ -16,6 +16,7 @@ const limits: [Kind, number][] = [
     ['assignment', 3],
     ['course', 6],
     ['section', 5],
+    ['exercise', 3],
 ];
 const excerptLength = 180;
 
@@ -81,6 +82,13 @@ function findMatches(matcher: Matcher<Document>, query: string): Match<Document>
     return meansPage ? matches.filter(({ item }) => !item.lab) : matches;
 }
 
+/** Whatever has the query as its name comes first, so the lab "Attention" precedes the term "causal attention". */
+function kindsInOrder(matches: Match<Document>[]): [Kind, number][] {
+    const isNamed = (kind: Kind): boolean => matches.some(({ item, fit }) => item.kind === kind && fit === Fit.exact);
+    const first = (['definition', 'lab', 'page', 'assignment', 'exercise'] as const).find(isNamed);
+    return [...limits].sort(([a], [b]) => Number(b === first) - Number(a === first));
+}
+
 export function search(matcher: Matcher<Document>, query: string): Hit[] {
     let matches = findMatches(matcher, query);
     const defined = bestOfKind(matches, 'definition')[0];
@@ -98,13 +106,13 @@ export function search(matcher: Matcher<Document>, query: string): Hit[] {
         if (lab) matches.push({ item: lab, fit: Fit.named, position: 0 });
     }
     const rank = (match: Match<Document>): number => sectionRank(match, defined?.item.lab);
-    const found = limits.flatMap(([kind, limit]) => {
+    const found = kindsInOrder(matches).flatMap(([kind, limit]) => {
         const best = bestOfKind(matches, kind).sort((a, b) => rank(b) - rank(a));
         return [...new Set(best.map(({ item }) => item))].slice(0, limit);
     });
     // If nothing has that name, a description that mentions it is worth showing too.
     const mentions = matches.filter(({ item, fit }) => item.kind !== 'section' && fit === Fit.phrase).slice(0, 3);
-    if (found.every(({ kind }) => kind === 'section'))
+    if (found.every(({ kind }) => kind === 'section' || kind === 'exercise'))
         found.push(...limits.flatMap(([kind]) => mentions.flatMap(({ item }) => (item.kind === kind ? [item] : []))));
     const words = queries.flatMap(stemsOf);
     return found.map((item) => ({ ...item, pieces: markWords(excerptOf(item, queries), words) }));
