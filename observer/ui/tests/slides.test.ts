@@ -132,6 +132,17 @@ describe("the semester's lectures", () => {
         );
     }
 
+    it('have no text that refers to a figure, which is on another slide', () => {
+        const folders = readdirSync(join(root, 'labs')).map((lab) => `labs/${lab}`);
+        const slides = folders.filter((folder) => existsSync(join(root, folder, 'guide.md'))).flatMap(deckOf);
+        const texts = slides.flatMap((slide) =>
+            slide.kind === 'notes' ? slide.notes : slide.kind === 'question' ? [slide.text, slide.answer] : [],
+        );
+        expect(texts.length).toBeGreaterThan(500);
+        const refers = /\b([Tt]h(e|is) figure|(?<!paper's )Figure \d+)\b/;
+        expect(texts.filter((text) => typeof text === 'string' && refers.test(text))).toEqual([]);
+    });
+
     it.each(plans)('have a slide for every section that %s schedules', (plan) => {
         const lecture = read(`classes/semester/${plan}`).split('\n## Lecture\n')[1]!.split('\n## ')[0]!;
         const links = [...lecture.matchAll(/(labs\/[\w-]+)\/guide\.md#([\w-]+)/g)];

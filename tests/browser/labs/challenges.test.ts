@@ -6,7 +6,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { loadedFigures } from '../support/guides';
 import { startObserver, type Observer } from '../support/observer';
-import { axe, browse, go, open, visit } from '../support/page';
+import { axe, browse, go, open, openPrivate, visit } from '../support/page';
 
 const laptop = { width: 1366, height: 768 };
 const browser = await browse();
@@ -97,6 +97,13 @@ it('plays each solution for a clicker, on a slide that fits and remembers nothin
     expect(y + height).toBeLessThanOrEqual(720);
     await page.keyboard.press('PageDown');
     await slide.getByText('Slide 3 of').waitFor();
+    await page.keyboard.press('ArrowUp');
+    await slide.getByRole('application').click({ position: { x: 2, y: 2 } });
+    await page.keyboard.press('ArrowDown'); // After a click, the keys still belong to the slides.
+    await slide.getByText('Slide 3 of').waitFor();
+    await page.setViewportSize({ width: 390, height: 664 });
+    await slide.locator('.slide:not(.is-scaled)').waitFor();
+    expect((await slide.getByRole('button', { name: 'Next step' }).boundingBox())?.height).toBe(44);
     expect(own.orrery('notebook')).not.toContain('challenge:');
     expect(complaints).toEqual([]);
 });
@@ -129,5 +136,21 @@ it('lands on a section, returns to the reader’s place, and prints the starting
     expect(pictures.map((labels) => labels.includes('COMMIT'))).toEqual([true, true]);
     expect(await page.locator('main :is(button, select, .veiled):visible').count()).toBe(0);
     await page.emulateMedia({ media: null });
+    expect(complaints).toEqual([]);
+});
+
+it('stays on a slide whose figure is still loading', async () => {
+    const own = await observerWithGuide();
+    const { page, complaints } = await openPrivate(browser, { width: 1280, height: 720 }, 'light');
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/EditableRun.*\.js$/, (route) => released.then(() => route.continue()));
+    await visit(page, own.address, '#/guide/bank?slide=2');
+    const slide = page.getByRole('dialog');
+    await slide.locator('figure[aria-busy=true]').waitFor();
+    await page.keyboard.press('ArrowRight');
+    expect(await slide.getByText(/^Slide \d+ of/).innerText()).toMatch(/^Slide 2 of/);
+    release();
+    await slide.getByRole('application').waitFor();
     expect(complaints).toEqual([]);
 });

@@ -109,4 +109,13 @@
             display: table;
         }
     }
+    @media (max-width: 700px) {
+        .slide-text {
+            font-size: 18px;
+        }
+        .page-number,
+        .slide-text > div {
+            padding-inline: 16px;
+        }
+    }
 </style>
