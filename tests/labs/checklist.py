@@ -426,9 +426,9 @@ class Grading(OnNewMachine):
         self.assertEqual(progress("heartbeat"), {repeat: "done"})
         self.assertNotIn("[x]", orrery("labs", "heartbeat").stdout)
 
-    def test_puzzles_share_their_points_equally(self):
+    def test_the_shares_of_puzzles_add_up_to_their_points(self):
         Path("set.yaml").write_text("items: [{puzzles: clocks, points: 4}]")
-        self.assertEqual(re.findall(r"&item=[^&]*:([\d.]+)", orrery("tasks", "--problem-set=set.yaml").stdout), ["1.33"] * 3)
+        self.assertEqual(re.findall(r"&item=[^&]*:([\d.]+)", orrery("tasks", "--problem-set=set.yaml").stdout), ["1.33", "1.34", "1.33"])
 
     def test_practice_whose_lab_is_hidden_is_an_error(self):
         Path("labs/clocks").mkdir(parents=True)

@@ -32,6 +32,11 @@ async function expectGradedProblemSets(page: Page): Promise<void> {
     }
 }
 
+it.each(gradedLinks.map((link, i) => [i + 1, link] as const))('lists exactly 20 points in week %i', (_, printed) => {
+    const points = [...printed.matchAll(/&(?:item|programming)=[^&]*:([\d.]+)/g)].map(([, share]) => Number(share));
+    expect(points.reduce((sum, share) => sum + share)).toBeCloseTo(20, 6);
+});
+
 async function teachThirdWeek(page: Page): Promise<void> {
     const answer = page.getByText('The Lamport timestamp is 4');
     await week(page, 3).getByText('Written problems').click();

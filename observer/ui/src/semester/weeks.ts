@@ -35,9 +35,10 @@ function linkNames(session: Session, { kind, name }: WeekItem): string[] {
     return [kind === 'walkthrough' || kind === 'task' ? name : `${kind}:${name}`];
 }
 
-/** Divides the points equally. Grading rounds only their sum, so three shares of 1.33 earn 4 points. */
+/** Divides the points equally. Grading rounds their sum, so each item shows what it adds: 1.33, 1.34 and 1.33. */
 function sharePoints(names: string[], points: number): ProblemSet['items'] {
-    return names.map((name) => ({ name, points: Math.round((100 * points) / names.length) / 100 }));
+    const hundredthsFor = (solved: number): number => Math.round((100 * points * solved) / names.length);
+    return names.map((name, i) => ({ name, points: (hundredthsFor(i + 1) - hundredthsFor(i)) / 100 }));
 }
 
 function milestonesOf(session: Session, { name, points, milestones }: WeekItem): ProblemSet['items'] {
