@@ -71,6 +71,13 @@ static uint32_t find_next(const struct play *p, bool only_unseen)
                                  only_unseen);
 }
 
+static bool hides_solution(const struct play *p)
+{
+    const struct situation_progress *here = &p->progress.situations[p->situation];
+    return !p->ask->review && !here->solved && !here->forfeited &&
+           !design_can_forfeit(&p->progress, p->file.lab->task->design, p->situation);
+}
+
 static bool is_allowed(struct play *p)
 {
     const struct situation_progress *here = &p->progress.situations[p->situation];
@@ -81,8 +88,7 @@ static bool is_allowed(struct play *p)
         return !find_latest_test(p) || !find_latest_test(p)->passed ||
                refuse(p, "Your latest design meets every requirement, so you need no hint.");
     case DESIGN_ACTION(REVEAL):
-        return p->ask->review || here->solved || here->forfeited ||
-               design_can_forfeit(&p->progress, p->file.lab->task->design, p->situation) ||
+        return !hides_solution(p) ||
                refuse(p, "You need this situation to finish, so its solution stays hidden. Test a "
                          "design and ask for a hint.");
     case DESIGN_ACTION(CHECK):
@@ -178,6 +184,7 @@ static void add_progress(const struct play *p, Orrery__DesignState *state)
     progress->forfeited = here->forfeited && !p->ask->review;
     progress->checking = here->checking;
     progress->first_try = here->first_try;
+    progress->hides_solution = hides_solution(p);
     for (size_t i = 0; i < p->notebook->n_attempts; i++)
         if (is_test_here(p, p->notebook->attempts[i]))
             MESSAGE_APPEND(progress, tests, message_copy(&p->notebook->attempts[i]->base));

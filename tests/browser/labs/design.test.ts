@@ -112,6 +112,24 @@ it('completes a lab with a miss and a restart, and grades the hand-in', async ()
     expect(complaints).toEqual([]);
 });
 
+it('does not offer the solution of a situation that is needed to finish', async () => {
+    const fresh = await startObserver([]); // The forfeits stay in its notebook.
+    onTestFinished(fresh.end);
+    const { page, complaints } = await open(browser, desk, 'dark');
+    await visitLive(page, fresh.address, '#/task/heartbeat/design');
+    const design = page.locator('main.design[aria-busy=false]');
+    const whyHidden = page.getByText('You need this situation to finish');
+    for (;;) {
+        const situation = await design.getAttribute('data-situation');
+        if (await whyHidden.isVisible()) break;
+        await showDesign(page);
+        await button(page, 'Next situation').click();
+        await design.and(page.locator(`:not([data-situation="${situation}"])`)).waitFor();
+    }
+    expect(await button(page, 'Show me').isDisabled()).toBe(true);
+    expect(complaints).toEqual([]);
+});
+
 it.runIf(site)('keeps a forfeit on the static site, and clears the verdicts of an edited design', async () => {
     const served = await serve(site);
     onTestFinished(served.end);
