@@ -75,6 +75,12 @@ async function readOn({ until, left, deadline }: { until: string[]; left: string
 
     function summarize(key: string, unseen: string[]): Scene {
         if (find('.say .answer.true')?.checkVisibility() === false) unseen.push('the correct answer');
+        if (innerWidth === 390) {
+            const answer = find('.say .answer.true');
+            if (answer && !isOnScreen(answer, find('.say'))) unseen.push('all of the correct answer');
+            const scale = Number(find('.drawn')?.style.getPropertyValue('--fit'));
+            if (scale < 0.83) unseen.push(`a legible picture (its scale was ${scale})`); // 12 px would shrink below 10.
+        }
         if (find('.hands-on') && !find('.hands-on-goal.reached')) unseen.push('the success of Show me');
         if (find('.hands-on') && !isOnScreen(find('.hands-on'), find('.pic'))) unseen.push('the control');
         const [caption = '', headline = ''] = ['.told', '.ask .outcome b'].map((selector) => find(selector)?.innerText);

@@ -12,14 +12,17 @@ export function scrollToScene(walkthrough: HTMLElement): () => void {
 }
 
 /** Scrolls the captions' box down to caption `n` and, if `hasResult`, on to the answers. It never scrolls so far that
- * this caption slides under the heading. */
+ * this caption slides under the heading. It sets --missing to the height by which the box is then too short. */
 export function scrollToCaption(box: HTMLElement, n: number, hasResult: boolean): void {
     const caption = box.querySelector(`[data-sentence="${n}"]`);
     box.scrollTop = 0;
+    box.style.removeProperty('--missing');
     if (!caption) return;
     const lines = [caption, ...(hasResult ? box.querySelectorAll('.answer.mine, .answer.true, .reason, .offer') : [])];
     const frame = box.getBoundingClientRect();
     const overflow = Math.max(...lines.map((line) => line.getBoundingClientRect().bottom)) + 6 - frame.bottom;
     const headingHeight = box.querySelector('h1')?.clientHeight ?? 0;
-    box.scrollTop = Math.min(overflow, caption.getBoundingClientRect().top - frame.top - headingHeight);
+    const limit = caption.getBoundingClientRect().top - frame.top - headingHeight;
+    if (overflow > limit) box.style.setProperty('--missing', `${overflow - limit}px`);
+    box.scrollTop = Math.min(overflow, limit);
 }

@@ -160,5 +160,20 @@
         .hands-on .b {
             padding: 0 10px;
         }
+        /* The labels wrap before the row does, because a second row would shrink the picture. */
+        span.name {
+            flex: 1 1 64px;
+            max-width: max-content;
+        }
+        .hands-on .b[aria-pressed] {
+            flex: 1 1 44px;
+            min-width: min-content;
+            max-width: 160px;
+            height: auto;
+            min-height: 44px;
+            padding: 0 6px;
+            line-height: 1.15;
+            white-space: normal;
+        }
     }
 </style>

@@ -164,7 +164,8 @@ export function drawAttentionBars(s: Sketch, net: Net): void {
         net.words[position - 1] === net.words[last] ? [position] : [],
     );
     const tones = Object.fromEntries(matching.map((position): [number, Tone] => [position, 'accent']));
-    const row = drawWords(s, net.words, sliceRows(s.area, 0.62, 1).y, { ...tones, [last]: 'blue' });
+    const y = Math.min(sliceRows(s.area, 0.62, 1).y, bottom(s.area) - 10 * f); // Three cards and a note go below.
+    const row = drawWords(s, net.words, y, { ...tones, [last]: 'blue' });
     // If several words match the query, hide the weights until a caption explains how attention is split between them.
     if (matching.length > 1 && !s.has('split')) return;
     const title = `Attention weights in the ${matching.length > 1 ? 'new' : 'original'} text`;
