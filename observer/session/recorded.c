@@ -11,6 +11,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 enum { RECORDED_NODES_MAX = 4096 };
 
@@ -131,18 +132,54 @@ struct cluster *recorded_new(struct timeline *t, struct timeline_view *view)
     return &r->face;
 }
 
-struct past *recorded_compare_with_original(struct timeline *t, const char *folder)
+/* Returns NULL unless the recording `name` is the original of `fork`. */
+static struct past *compare_with(struct timeline *fork, const char *folder, const char *name)
 {
-    const Orrery__RunInfo *info = timeline_info(t);
     char path[PATH_ROOM], why[600];
-    if (!info->forked ||
-        !recording_path(folder, info->forked->recording, path, sizeof path, why, sizeof why))
+    if (!recording_path(folder, name, path, sizeof path, why, sizeof why))
         return NULL;
     struct timeline *original = timeline_open(path, why, sizeof why);
     if (!original)
         return NULL;
-    struct past *p =
-        past_is_origin(timeline_info(original), info) ? past_of_recordings(original, t) : NULL;
+    struct past *p = past_is_origin(timeline_info(original), timeline_info(fork))
+                         ? past_of_recordings(original, fork)
+                         : NULL;
     timeline_free(original);
     return p;
+}
+
+/* A recording's first name is that of its run, followed by the date and the time. */
+static bool was_renamed(const Orrery__Recording *r)
+{
+    size_t n = strlen(r->run->name);
+    if (strncmp(r->name, r->run->name, n) != 0)
+        return true;
+    size_t date = strspn(r->name + n, "-0123456789");
+    return date < strlen("-YYYYMMDD-HHMMSS") || strcmp(r->name + n + date, ".orr") != 0;
+}
+
+/* Runs with the same seed share a name, so this takes the last one that began before the fork. */
+static struct past *compare_with_renamed(struct timeline *fork, const char *folder)
+{
+    Orrery__Recordings *list = recordings_list(folder);
+    const Orrery__Recording *latest = NULL;
+    for (size_t i = 0; i < list->n_recordings; i++) {
+        const Orrery__Recording *r = list->recordings[i];
+        if (r->run && past_is_origin(r->run, timeline_info(fork)) &&
+            (!latest || r->run->began_wall_ns > latest->run->began_wall_ns))
+            latest = r;
+    }
+    struct past *p =
+        latest && was_renamed(latest) ? compare_with(fork, folder, latest->name) : NULL;
+    orrery__recordings__free_unpacked(list, NULL);
+    return p;
+}
+
+struct past *recorded_compare_with_original(struct timeline *t, const char *folder)
+{
+    const Orrery__Forked *forked = timeline_info(t)->forked;
+    if (!forked || !*forked->recording)
+        return NULL;
+    struct past *p = compare_with(t, folder, forked->recording);
+    return p ? p : compare_with_renamed(t, folder);
 }

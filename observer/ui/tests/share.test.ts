@@ -9,7 +9,7 @@ const link = '2Fv06I-NiNdAz1DMQquLKFmCVSud_Kz';
 
 describe('a share link', () => {
     it('preserves the time, event and view in its route', () => {
-        const all = [{}, { at: 2.5 }, { at: 2.5, event: 1323, instrument: true }, { instrument: true }];
+        const all = [{}, { at: 2.500000499 }, { at: 2.5, event: 1323, instrument: true }, { instrument: true }];
         for (const look of all)
             expect(parseRoute(routeText({ page: 'link', link, ...look }))).toEqual({ page: 'link', link, ...look });
         expect(parseRoute('#/link/')).toEqual({ page: 'catalogue' });

@@ -1,5 +1,5 @@
 // Fork here: the past of a simulated run once more, another fault, and both futures side by side.
-import { statSync, truncateSync } from 'node:fs';
+import { renameSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Page } from 'playwright-core';
@@ -88,13 +88,19 @@ describe('fork here', () => {
 
         original.orrery('end');
         await chooseFromMenu(page, 'End this run');
-        await page.getByRole('link', { name: 'open its recording' }).click();
+        await page.getByRole('status').getByText(`The run ${name} has ended. You can still look at it`).waitFor();
+        const file = new RegExp(`${original.name}-[\\d-]+\\.orr`).exec(own.orrery('recordings', '--json'))?.[0] ?? '';
+        const library = join(own.folder, 'orrery', 'recordings');
+        renameSync(join(library, file), join(library, 'renamed.orr'));
+        await page.reload();
+        await page.getByRole('link', { name: 'Open its recording', exact: true }).click();
         await page.waitForURL(/recording.*\?at=/);
         const recording = await page.evaluate(() => location.hash);
         await go(page, '#/sandbox/heartbeat/sim/3');
         expect((await pausedHeartbeats(own, page)).name).toBe(original.name); // Names come from seeds.
         await go(page, recording);
         await said.getByText(/The runs diverge at e\d+: .*kill n3/).waitFor();
+        await page.getByText(/s before the end/).first().waitFor(); // The playhead has moved to the address's time.
         await page.keyboard.press('l');
         await was.getByText(/ended at [\d.]+ s/).waitFor();
         await was.getByRole('article', { name: /n5: .*trusted/ }).waitFor(); // The shutdown is no crash.

@@ -39,7 +39,12 @@ it('shows the bug, the settings and the author’s words first, and opens the ch
     );
     expect((await intro.boundingBox())?.y).toBeLessThan(100);
     await expectDrawn(page, 'link-intro-phone');
-    for (const run of [first, await runOf(page)]) own.orrery('end', '--run', run);
+    const second = await runOf(page);
+    own.orrery('end', '--run', first);
+    const recording = new RegExp(`${first}-[\\d-]+\\.orr`).exec(own.orrery('recordings', '--json'))?.[0] ?? '';
+    await go(page, `#/recording/${recording}`);
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByText(recording).waitFor();
+    own.orrery('end', '--run', second);
     expect(complaints).toEqual([]);
 });
 

@@ -220,6 +220,20 @@ describe.runIf(site !== '')('the static site', () => {
         expect(complaints).toEqual([]);
     });
 
+    it('keeps a fork beside its original after a reload', async () => {
+        const { page, complaints } = await visitor();
+        await page.goto(`${served.address}#/sandbox/heartbeat/sim/3?seed=7&fast`);
+        await page.getByRole('article', { name: /n2: phi .*trusted/ }).waitFor();
+        await go(page, `#/fork/${await runOf(page)}?at=0.1&act=kill+n3`);
+        const notice = page.getByRole('status').filter({ hasText: /The runs diverge at e\d+: .*kill n3/ });
+        const before = await notice.innerText();
+        await kept(page);
+        await page.reload();
+        await page.getByRole('region', { name: /^Stage of the original run/ }).waitFor();
+        expect(await notice.innerText()).toBe(before);
+        expect(complaints).toEqual([]);
+    });
+
     it('warns when storage is blocked, and still opens a recording from the installed program', async () => {
         const { context, page, complaints } = await visitor();
         await forgetful(context);

@@ -4,18 +4,21 @@
     import LivePicture from '../live/actions/LivePicture.svelte';
     import { instant } from '../model/format';
     import type { Session } from '../model/session.svelte';
+    import type { Inspection } from './inspection.svelte';
     import { animate } from '../shell/frames.svelte';
     import { Paper } from '../timeline/paper';
     import Timeline from '../timeline/Timeline.svelte';
     import type { Looking } from '../timeline/view.svelte';
     import { Staged } from '../stages/staged.svelte';
 
-    let { session, looking, upright, stage, parts, target, onselect, onpick }: {
+    let { session, looking, upright, stage, parts, target, inspection, onpick }: {
         session: Session; looking: Looking; upright: boolean; stage: string; parts: { at: number; event: number };
-        target: number; onselect: (ordinal: number) => void; onpick: (node: number) => void;
+        target: number; inspection: Inspection; onpick: (node: number) => void;
     } = $props();
     const staged = new Staged(untrack(() => session));
     const paper = new Paper(wish => session.look(wish), () => lanes);
+    const pane = { session: untrack(() => session), paper, staged };
+    const onselect = (ordinal: number): void => void inspection.select(ordinal, pane);
     const lanes = $derived(session.lanes);
     /* The fork may get ahead of the original, whose picture must not go on as if its nodes had fallen silent. */
     const stopped = $derived(session.recorded || session.ended ? 'ended' : session.status?.pace === 0 || session.status?.still ? 'frozen' : '');

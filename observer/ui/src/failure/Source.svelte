@@ -26,7 +26,14 @@
     let box = $state<HTMLElement>();
     const frame = $derived(chosen ?? decidingFrame(frames ?? []));
     const adapted = $derived(hasAdapter(session.status?.nodes ?? []));
-    const command = $derived(debugCommand(session.status?.recording ?? '', event) + program);
+    // In the browser version, the recording has no path on the user's disk.
+    const file = $derived(
+        session.status?.recording
+            .split('/')
+            .slice(session.simulatesOnly ? -1 : 0)
+            .join('/') ?? '',
+    );
+    const command = $derived(debugCommand(file, event) + program);
 
     async function load(): Promise<void> {
         const site = workbench ? undefined : await recordedSite(session, event).catch(() => undefined);

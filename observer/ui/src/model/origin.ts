@@ -1,10 +1,23 @@
 // Finds the run that a fork was made from. A name does not identify it, because runs with the same seed share names.
 import type { RunInfo } from '../wire/gen/recording_pb';
+import type { Recording } from '../wire/gen/session_pb';
+import { recordings } from './library';
 import type { Session } from './session.svelte';
 
 /** A run that began after the fork is never its original. The observer has the same rule in past_is_origin(). */
 const mayBeOrigin = (run: RunInfo | undefined, fork: RunInfo): boolean =>
     run !== undefined && run.name === fork.forked?.run && run.seed === fork.seed && run.beganWallNs <= fork.beganWallNs;
+
+/** Returns the recording of the run that began last. */
+export const latestOf = (all: readonly Recording[]): Recording | undefined =>
+    [...all].sort((a, b) => Number((b.run?.beganWallNs ?? 0n) - (a.run?.beganWallNs ?? 0n)))[0];
+
+/** Finds the original's recording after it has been renamed, as compare_with_renamed() does in the observer. A file
+ * that still has its first name belongs to an earlier run with the same seed. */
+export function renamedOrigin(all: readonly Recording[], fork: RunInfo): string | undefined {
+    const name = latestOf(all.filter(({ run }) => mayBeOrigin(run, fork)))?.name;
+    return name?.replace(/-\d{8}-\d{6}(-\d+)?\.orr$/, '') === fork.forked?.run ? undefined : name;
+}
 
 /** Opens the fork's original in `side`, as a running cluster if it still is one, and otherwise as a recording. */
 export async function openOrigin(side: Session, fork: RunInfo, running: readonly RunInfo[]): Promise<boolean> {
@@ -13,5 +26,8 @@ export async function openOrigin(side: Session, fork: RunInfo, running: readonly
         const file = (await side.refresh())?.recording.split('/').pop();
         if (!recording || file === recording) return true;
     }
-    return recording !== '' && (await side.open({ recording })) && mayBeOrigin(side.run, fork);
+    if (!recording) return false;
+    if ((await side.open({ recording })) && mayBeOrigin(side.run, fork)) return true;
+    const renamed = renamedOrigin((await recordings((question) => side.ask(question)))?.recordings ?? [], fork);
+    return renamed !== undefined && side.open({ recording: renamed });
 }

@@ -4,7 +4,9 @@
     import type { Session } from '../model/session.svelte';
     import type { LinkIntro } from '../wire/gen/recording_pb';
 
-    let { session, intro }: { session: Session; intro: LinkIntro | undefined } = $props();
+    let { session }: { session: Session } = $props();
+    // The next page may close the run before this component is removed.
+    const intro = $derived(session.run?.intro);
     let hidden = $state(false);
     // A lab's own bugs are known only from its events, which omit a bug that the learner has to find.
     const bugs = $derived([...new Set([...(intro?.bugs ?? []), ...[...session.flaws.values()].flat()])]);

@@ -26,7 +26,7 @@
     import PhoneDock from '../explore/PhoneDock.svelte';
     import Stepping from '../explore/Stepping.svelte';
     import Timeline from '../timeline/Timeline.svelte';
-    import type { Inspection } from './inspection.svelte';
+    import type { Inspection } from '../explore/inspection.svelte';
     import { typed } from '../platform/typed.svelte';
 
     interface Props {
@@ -89,10 +89,9 @@
     const holdingNow = $derived((void staged.turn, steps.live));
     const heldMessages = $derived(holdingHere.messages);
     const heldHere = $derived(new Set(heldMessages.map((m) => heldKey(m.send, m.to))));
+    const { pane } = $derived(inspection);
     const leads = $derived(
-        session.selected && inspection.source === session
-            ? ledTo(inspection.scene(), session.selected.happening.ordinal)
-            : [],
+        pane.session.selected ? ledTo(inspection.scene(pane), pane.session.selected.happening.ordinal) : [],
     );
     const probe = $derived(
         session.recorded || session.lab?.task?.kind === 'tune'
@@ -104,8 +103,9 @@
             .map((n) => n.node)
             .filter((node) => isIsolated(staged.clusterAt(looking.at, looking.live && !looking.recorded), node)),
     );
-    const parted = $derived(Number(session.status?.parted ?? 0n));
-    const parts = $derived(session.run?.forked ? { at: Number(session.run.forked.atNs), event: parted } : undefined);
+    const parted = $derived(Number((session.resumedFork ?? session.status)?.parted ?? 0n));
+    const forked = $derived((session.resumedFork?.run ?? session.run)?.forked);
+    const parts = $derived(forked && { at: Number(forked.atNs), event: parted });
 
     $effect(() => {
         if (session.run && staged.showsSuspicions && !session.incidents) untrack(() => session.followIncidents());
@@ -143,9 +143,9 @@
     class:phone
     class:forked={other}
 >
-    {#if run.forked && parts}<ForkNotice
+    {#if forked && parts}<ForkNotice
             {session}
-            parent={run.forked.run}
+            parent={forked.run}
             {parts}
             hasParent={other !== undefined}
             {onjump}
@@ -157,7 +157,7 @@
             stage={stageName}
             parts={parts ?? { at: 0, event: 0 }}
             {target}
-            onselect={(event) => void inspection.select(event, other)}
+            {inspection}
             {onpick}
         />{/if}
     {@render rail(run)}
@@ -282,15 +282,15 @@
         </Controls>
     {/if}
     <Inspector
-        session={inspection.source ?? session}
-        scene={() => inspection.scene()}
+        session={pane.session}
+        scene={() => inspection.scene(pane)}
         node={nodes.find((n) => n.node === target)}
         tab={inspection.tab}
         {leads}
         open={inspection.isOpen}
         onclose={() => (inspection.isOpen = false)}
         ontab={(t) => (inspection.tab = t)}
-        {onjump}
+        onjump={(event) => (pane.session === session ? onjump(event) : void inspection.select(event, pane))}
         {oncopy}
         {nodeActions}
     />

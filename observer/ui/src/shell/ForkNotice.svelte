@@ -28,6 +28,7 @@
     <span
         >This fork is identical to <b>{parent}</b> up to {instant(parts.at)} s.
         {#if parts.event}The runs diverge at <EventLink id={parts.event} {onjump} />{partWords ? `: ${partWords}` : ''}.
+        {:else if session.resumedFork}<!-- The runs are no longer being compared. -->
         {:else if session.status?.alone}The runs did not diverge before {parent} ended.
         {:else if hasParent && (session.recorded || session.ended)}The runs did not diverge.
         {:else if hasParent}The runs have not diverged yet.{/if}

@@ -68,11 +68,16 @@
             <div class="ways">
                 <button class="b" type="button" onclick={onexport}>Export</button>
                 <span><b>Web page</b> Export the run as one file that opens in any browser.</span>
-                <button class="b" type="button" onclick={() => void dialog.copy('Path', recording)}>Copy</button>
-                <span
-                    ><b>Recording</b> Send this file to someone who has Orrery.<code class="mono">{recording}</code
-                    ></span
-                >
+                {#if inTab}<!-- The recording is in the browser's storage, so it has no path. -->
+                    <button class="b" type="button" onclick={onexport}>Download</button>
+                    <span><b>Recording</b> Send the recording to someone who has Orrery.</span>
+                {:else}
+                    <button class="b" type="button" onclick={() => void dialog.copy('Path', recording)}>Copy</button>
+                    <span
+                        ><b>Recording</b> Send this file to someone who has Orrery.<code class="mono">{recording}</code
+                        ></span
+                    >
+                {/if}
             </div>
         {/if}
     {/if}

@@ -2,26 +2,37 @@
 import { untrack } from 'svelte';
 import type { Session } from '../model/session.svelte';
 import { animate } from '../shell/frames.svelte';
+import type { Staged } from '../stages/staged.svelte';
 import { Paper } from '../timeline/paper';
 import { neighbour, sceneOf, type Scene } from '../timeline/scene';
 import type { Looking } from '../timeline/view.svelte';
 
+/** A run on the screen. A fork's original has a pane of its own. */
+export interface Pane {
+    session: Session;
+    paper: Paper;
+    staged: Staged;
+}
+
 export class Inspection {
     tab = $state<'event' | 'node' | 'link'>('event');
     isOpen = $state(false); // This matters only where the inspector has no column of its own.
-    source = $state.raw<Session>(); // The run whose event is selected, which may be a fork's parent.
+    pane: Pane; // The one whose event is selected.
     readonly paper = new Paper(
         (wish) => this.session.look(wish),
         () => this.session.lanes,
     );
+    private readonly own: Pane;
     private pendingStep = $state.raw<{ forward: boolean; times: number; turn: number }>();
 
     /** Call this while a component is being initialized, because it creates effects. */
     constructor(
         private readonly session: Session,
         private readonly looking: Looking,
+        staged: Staged,
     ) {
-        this.source = session;
+        this.own = { session, paper: this.paper, staged };
+        this.pane = $state.raw(this.own);
         $effect.pre(() => {
             void session.run;
             untrack(() => this.paper.forget(session.recorded));
@@ -36,17 +47,24 @@ export class Inspection {
         });
     }
 
-    scene(): Scene {
+    scene({ paper } = this.own): Scene {
         const { view, now } = this.looking;
-        return sceneOf(this.paper.pieces(view, true), view, now);
+        return sceneOf(paper.pieces(view, true), view, now);
+    }
+
+    /** Both runs number their events alike, so only one of them may have a selection. */
+    private moveTo(pane: Pane): void {
+        if (pane !== this.pane) void this.pane.session.select(0);
+        [this.pane, this.tab] = [pane, 'event'];
     }
 
     /** Selects an event and brings it into view. The ordinal 0 clears the selection. */
-    async select(ordinal: number, source = this.session): Promise<void> {
-        [this.source, this.tab, this.isOpen] = [source, 'event', ordinal > 0];
-        await source.select(ordinal);
-        const event = source.selected?.happening;
-        if (source !== this.session || event?.ordinal !== ordinal) return;
+    async select(ordinal: number, pane = this.own): Promise<void> {
+        this.moveTo(pane);
+        this.isOpen = ordinal > 0;
+        await pane.session.select(ordinal);
+        const event = pane.session.selected?.happening;
+        if (event?.ordinal !== ordinal) return;
         const { from, to } = this.looking.view;
         if (event.ns < from || event.ns > to) this.looking.goTo(event.ns);
     }
@@ -64,7 +82,7 @@ export class Inspection {
         this.pendingStep = !event && scene.waiting ? { forward, times, turn: this.paper.turn } : undefined;
         if (!event) return;
         this.looking.goTo(at);
-        this.tab = 'event';
+        this.moveTo(this.own);
         void this.session.select(event);
     }
 
