@@ -224,6 +224,7 @@ describe.runIf(site !== '')('the static site', () => {
         const { page, complaints } = await visitor();
         await page.goto(`${served.address}#/sandbox/heartbeat/sim/3?seed=7&fast`);
         await page.getByRole('article', { name: /n2: phi .*trusted/ }).waitFor();
+        await page.waitForFunction(() => parseFloat(document.querySelector('.time .clock')?.textContent ?? '') > 1);
         await go(page, `#/fork/${await runOf(page)}?at=0.1&act=kill+n3`);
         const notice = page.getByRole('status').filter({ hasText: /The runs diverge at e\d+: .*kill n3/ });
         const before = await notice.innerText();
