@@ -165,6 +165,8 @@ static void reach(struct suspicions *m, struct episode *episode, const struct mo
     if (episode->is_false[stage]) {
         m->mistakes[stage]++;
         m->faults[episode->fault].mistakes[stage]++;
+        m->faults[episode->fault].own_mistakes +=
+            stage == UNTIL_SUSPECTED && m->faults[episode->fault].node == episode->observer;
         m->faults[episode->fault].changed_ns = m->last_mistake_ns = now.ns;
     }
     for (; is_detectable(m, crash, monitor); crash = m->faults[crash].previous) {
@@ -498,6 +500,8 @@ void suspicions_blame(struct suspicions *m, uint32_t observer, uint32_t peer, ui
         m->faults[episode->fault].mistakes[stage] -= episode->is_false[stage];
         m->faults[fault].mistakes[stage] += episode->is_false[stage];
     }
+    m->faults[episode->fault].own_mistakes -= m->faults[episode->fault].node == observer;
+    m->faults[fault].own_mistakes += m->faults[fault].node == observer;
     m->faults[fault].changed_ns = m->now_ns;
     episode->fault = fault;
 }

@@ -57,6 +57,7 @@ struct detected_fault {
     struct moment began, ended;
     uint64_t changed_ns; /* When its notices or mistakes last changed. */
     uint64_t mistakes[DETECTION_STAGES];
+    uint64_t own_mistakes;  /* The false suspicions that `node` itself had of others. */
     struct notice *notices; /* Only a crash has them. They are ordered by observer. */
     size_t n_notices;
     Orrery__Operator *command; /* Only DETECTED_COMMAND has one. */

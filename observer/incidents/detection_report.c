@@ -98,11 +98,15 @@ static char *describe_effect(struct tracker *t, const struct detected_fault *f)
     if (f->kind == DETECTED_CRASH)
         describe_crash(f, &text);
     else if (!has_mistakes(f->mistakes))
-        buf_printf(&text, "It has caused no suspicion.");
+        buf_printf(&text, "It has not caused any suspicion.");
     else
         buf_printf(&text,
-                   f->kind == DETECTED_NOTHING ? "The nodes have made %s." : "It has caused %s.",
+                   f->kind == DETECTED_NOTHING ? "There has been a total of %s."
+                                               : "It has caused %s.",
                    count_mistakes(f->mistakes).text);
+    if (f->kind == DETECTED_PAUSE && f->own_mistakes)
+        buf_printf(&text, " The paused node itself made %" PRIu64 " of the suspicions.",
+                   f->own_mistakes);
     buf_append(&text, bytes_of("", 1));
     char *kept = keep(t, (const char *)text.base);
     buf_free(&text);
@@ -220,8 +224,8 @@ Orrery__Suspicions *detection_report(struct tracker *t)
     }
     const struct clause totals =
         has_mistakes(m->mistakes)
-            ? clause_of("In all, the nodes have made %s.", count_mistakes(m->mistakes).text)
-            : clause_of("No suspicion has been false.");
+            ? clause_of("This run has had %s in all.", count_mistakes(m->mistakes).text)
+            : clause_of("This run has had no false suspicions.");
     report->summary = keep(
         t,
         CLAUSE("%s%s%s", totals.text,

@@ -56,7 +56,7 @@ export const labs: Record<string, Lab> = {
 
 /** One row of each kind, for the picture of failure detection. */
 const suspicions = {
-    summary: 'In all, the nodes have made 1 false suspicion.',
+    summary: 'This run has had 1 false suspicion in all.',
     groups: [{
         title: 'n3 crashed at 6.000 s', sentence: '2 of 3 nodes suspected it within 400 ms.', event: 1, atNs: 6e9, node: 3, unaware: [4],
         suspicions: [{ observer: 2, peer: 3, event: 2, fromNs: 5.9e9, isFalse: true }, { observer: 1, peer: 3, event: 3, fromNs: 6.4e9, deadNs: 6.6e9 }],
