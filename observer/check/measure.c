@@ -4,6 +4,7 @@
 #include "check/checker.h"
 #include "check/measure_inner.h"
 #include "cluster/units.h"
+#include "cluster/wrap.h"
 #include "timeline/schema/text.h"
 
 #include <inttypes.h>
@@ -353,12 +354,12 @@ static const struct measure *find(const char *name, char *why, size_t why_size)
             return m;
     }
     const char *near = nearest_word(name, names, all);
-    int n = snprintf(why, why_size, "there is no measure '%.40s': %s", name,
-                     near ? "did you mean " : "the measures are");
     if (near)
-        snprintf(why + n, why_size - (size_t)n, "%s?", near);
-    for (size_t i = 0; i < all && !near && (size_t)n < why_size; i++)
-        n += snprintf(why + n, why_size - (size_t)n, " %s", names[i]);
+        snprintf(why, why_size, "there is no measure '%.40s': did you mean %s?", name, near);
+    else
+        snprintf(why, why_size,
+                 wrap_format("there is no measure '%.40s'; 'orrery labs reference' lists them"),
+                 name);
     return NULL;
 }
 

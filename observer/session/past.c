@@ -162,8 +162,8 @@ struct past *past_new(struct timeline_view *of, uint64_t now_ns, const char *rec
     const Orrery__RunInfo *info = timeline_info(t);
     if (!info->simulated) {
         snprintf(why, why_size,
-                 "%s ran as real processes, which are not repeatable; only simulated runs (--sim) "
-                 "can be forked",
+                 "%s ran as real processes, which are not repeatable; to play a similar run with "
+                 "other faults, export it with --to script",
                  info->name);
         return NULL;
     }

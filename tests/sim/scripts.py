@@ -114,6 +114,12 @@ class Scripts(Case):
                 self.assertIn(sentence, error)
                 self.assertFalse((self.folder / "a.orr").exists())
 
+    def test_a_flag_cannot_silently_lose_its_effect_or_a_command(self):
+        self.write("var: pause=1s\n9s kill n2\n")
+        for flags, sentence in {"--for 5s": "s.txt:2: this command comes after the end", "--vary pause=2s": "does not use the variable"}.items():
+            with self.subTest(flags):
+                self.assertIn(sentence, self.orrery(f"sweep heartbeat --script s.txt {flags}", 2).stderr)
+
     def test_a_refusal_is_reported_and_the_script_continues(self):
         self.write("1s kill n2\n2s kill n2\n3s kill n3\n")
         self.assertIn("s.txt:2: n2 is down", self.orrery("sandbox heartbeat --sim --seed 7 --script s.txt --record a.orr", 1).stderr)

@@ -120,7 +120,7 @@ static uint64_t compare_counts(const char *protocol, uint64_t seed)
     assert_int_equal(drawn[0], suspicions);
     assert_int_equal(drawn[1], deaths);
     assert_int_equal(is_reported, deaths > 0);
-    assert_int_equal((uint64_t)take(&s, "mistakes", NULL).value, suspicions);
+    assert_int_equal((uint64_t)take(&s, "mistakes stage=suspected", NULL).value, suspicions);
     assert_int_equal((uint64_t)take(&s, "mistakes stage=dead", NULL).value, deaths);
     assert_int_equal(count_checked(&s, "false suspicions"), suspicions);
     if (strcmp(protocol, "gossip") == 0) /* The heartbeat checker does not look at deaths. */
@@ -166,10 +166,27 @@ static void a_pause_is_no_crash(void **state)
                             "n4 was declared dead, although it was only paused");
         assert_samples(&s, "detection", 2, 0);
         assert_samples(&s, "detection by=first", 1, 0);
+        assert_begins(take(&s, "detection of=n3", NULL).sentence, "n3 did not crash");
+        assert_int_equal(take(&s, "mistakes detector=fixed", NULL).known, i == 0);
         assert_true(fabs(take(&s, "mistakes-per-minute", NULL).value - 2 * 60 / 34.0) < 0.05);
         orrery__incidents__free_unpacked(all, NULL);
         end_run(&s);
     }
+}
+
+static void a_resumed_node_is_named_as_the_source_of_its_suspicions(void **state)
+{
+    (void)state;
+    static struct scene s;
+    start(&s, "heartbeat", 4, 1);
+    act_and_wait(&s, "pause n4", 3000);
+    act_and_wait(&s, "resume n4", 1000);
+    Orrery__Incidents *all = read_incidents(&s);
+    assert_string_equal(all->suspicions->groups[0]->sentence,
+                        "It has caused 6 false suspicions. The paused node itself made 3 of the "
+                        "suspicions.");
+    orrery__incidents__free_unpacked(all, NULL);
+    end_run(&s);
 }
 
 static void a_quick_restart_is_an_undetected_crash(void **state)
@@ -248,6 +265,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(all_views_count_alike),
         cmocka_unit_test(a_pause_is_no_crash),
+        cmocka_unit_test(a_resumed_node_is_named_as_the_source_of_its_suspicions),
         cmocka_unit_test(a_quick_restart_is_an_undetected_crash),
         cmocka_unit_test(ending_a_run_is_no_fault),
         cmocka_unit_test(a_cluster_too_large_to_narrate_is_judged),

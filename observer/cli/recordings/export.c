@@ -294,8 +294,7 @@ static const char *misuse(const struct opt_words *words, struct export_options *
     if (!given.to || (!to("shiviz") && !to("perfetto") && !to("html") && !to("jepsen") &&
                       !to("clocks") && !to("orr") && !to("script")))
         return "export needs --to with one of these formats: html, orr, script, shiviz, perfetto, "
-               "jepsen, "
-               "clocks";
+               "jepsen, clocks";
     if (!given.out)
         return "export needs -o FILE, or -o - for standard output";
     if (!ordinal(given.from, &options->from) || !ordinal(given.until, &options->to))
@@ -306,9 +305,7 @@ static const char *misuse(const struct opt_words *words, struct export_options *
     if ((to("jepsen") || to("orr") || to("script")) &&
         (given.from || given.until || given.limit || given.pattern || given.nodes.n))
         return "a Jepsen history, a script or a recording must be complete, so it cannot be "
-               "filtered; remove "
-               "--from, "
-               "--until, --limit, --pattern and --nodes";
+               "filtered; remove --from, --until, --limit, --pattern and --nodes";
     return NULL;
 }
 

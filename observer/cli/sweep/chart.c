@@ -12,7 +12,8 @@
 enum { LINES_MAX = PLOT_SERIES_MAX / 2, LABEL_SIZE = 200 };
 
 struct labels {
-    char title[LABEL_SIZE], y_name[2 * LABEL_SIZE], lines[LINES_MAX][LABEL_SIZE];
+    char title[LABEL_SIZE], x_name[LABEL_SIZE], y_name[2 * LABEL_SIZE],
+        lines[LINES_MAX][LABEL_SIZE];
 };
 
 static size_t count_categories(const struct sweep *s)
@@ -55,10 +56,27 @@ static void describe(const struct sweep *s, size_t measure, uint64_t never, stru
     (void)snprintf(labels->title, sizeof labels->title, "%.*s", (int)text.len,
                    (const char *)text.base);
     (void)snprintf(labels->y_name, sizeof labels->y_name,
-                   "Median (solid) and 99th percentile (dashed) of %llu %s runs%s",
+                   "Median (solid) and 99th percentile (dashed), from %llu %s runs in all%s",
                    (unsigned long long)(s->finished_runs - s->failed.runs),
-                   s->real ? "real" : "simulated",
-                   never ? ". A missing point means that the run ended first." : "");
+                   s->real ? "real" : "simulated", never ? ". A gap means \"never\"." : "");
+    buf_free(&text);
+}
+
+/* The label also says what all runs have in common, so that the chart can stand alone. */
+static void name_x_axis(const struct sweep *s, char into[LABEL_SIZE])
+{
+    const char *path = s->rows->script.path, *slash = strrchr(path, '/');
+    const uint64_t nodes = s->rows->script.nodes;
+    struct buf text = {0};
+    bool varies_nodes = false;
+    for (size_t a = 0; a < s->n_axes; a++)
+        varies_nodes |= strcmp(s->axes[a].name, "nodes") == 0;
+    buf_printf(&text, "%s (%s", s->n_axes ? s->axes[0].name : "", slash ? slash + 1 : path);
+    if (nodes && !varies_nodes)
+        buf_printf(&text, ", nodes=%llu", (unsigned long long)nodes);
+    for (size_t i = 0; i < s->flags->n_items; i++)
+        buf_printf(&text, ", %s", s->flags->items[i].text);
+    (void)snprintf(into, LABEL_SIZE, "%.*s)", (int)text.len, (const char *)text.base);
     buf_free(&text);
 }
 
@@ -68,7 +86,7 @@ static void fill_plot(const struct sweep *s, size_t measure, struct labels *labe
     const size_t categories = count_categories(s), lines = s->n_rows / categories;
     uint64_t never = 0;
     *p = (struct plot){.title = labels->title,
-                       .x_name = s->n_axes ? s->axes[0].name : "",
+                       .x_name = labels->x_name,
                        .y_name = labels->y_name,
                        .categories = s->n_axes ? (const char *const *)s->axes[0].values.all : only,
                        .n_categories = categories};
@@ -86,6 +104,7 @@ static void fill_plot(const struct sweep *s, size_t measure, struct labels *labe
         }
     }
     describe(s, measure, never, labels);
+    name_x_axis(s, labels->x_name);
 }
 
 void sweep_put_chart(const struct sweep *s, struct buf *into)

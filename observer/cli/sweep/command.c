@@ -3,6 +3,7 @@
 
 #include "base/must.h"
 #include "check/measure_inner.h"
+#include "check/suspicions.h"
 #include "cli/common/script_file.h"
 #include "cli/sweep/sweep.h"
 #include "cluster/units.h"
@@ -175,8 +176,13 @@ static bool choose_measures(struct sweep *s)
     for (size_t i = 0; i < given.measures.n; i++)
         if (!add_measure(s, given.measures.items[i]))
             return false;
+    /* The stage is spelled out, so that the results of two protocols show how they differ. */
+    static const char *const usual[DETECTION_STAGES][2] = {
+        [UNTIL_SUSPECTED] = {"detection stage=suspected", "mistakes-per-minute stage=suspected"},
+        [UNTIL_DEAD] = {"detection stage=dead", "mistakes-per-minute stage=dead"}};
     if (!s->n_measures && subject && subject->detector)
-        return add_measure(s, "detection") && add_measure(s, "mistakes-per-minute");
+        return add_measure(s, usual[subject->detector->verdict][0]) &&
+               add_measure(s, usual[subject->detector->verdict][1]);
     for (const struct measure *m = subject ? subject->measures : NULL; m && m->name; m++)
         if (!s->n_measures && strcmp(m->name, "leaderless") == 0)
             return add_measure(s, m->name);

@@ -120,9 +120,9 @@ static void print_table(const struct sweep *s, size_t measure)
 void sweep_print_text(const struct sweep *s)
 {
     bool any_never = false;
-    wrap_printf("Played %s %" PRIu64 " time%s %s, with seeds from %" PRIu64 ".\n",
-                cli_clean(s->rows->script.path), s->finished_runs, s->finished_runs == 1 ? "" : "s",
-                s->real ? "on real processes" : "in the simulator", s->first_seed);
+    wrap_printf("Finished %" PRIu64 " %s run%s of %s, starting with seed %" PRIu64 ".\n",
+                s->finished_runs, s->real ? "real" : "simulated", s->finished_runs == 1 ? "" : "s",
+                cli_clean(s->rows->script.path), s->first_seed);
     if (!s->varies_duration)
         wrap_printf("Each run of %s lasted %g s.\n", cli_clean(s->rows->script.protocol),
                     (double)s->rows->script.duration_ns / 1e9);
@@ -132,8 +132,8 @@ void sweep_print_text(const struct sweep *s)
             any_never = any_never || s->rows[r].cells[m].samples.never;
     }
     if (any_never)
-        wrap_printf("\n\"never\" means that the run ended first, as with an undetected crash. Such "
-                    "samples rank last in the percentiles.\n");
+        wrap_printf("\nA sample is \"never\" if its event did not happen, as when a node did not "
+                    "detect a crash. The percentiles count it as the highest value.\n");
     if (s->real && s->stalled_runs)
         wrap_printf("\nThe machine stalled in %" PRIu64 " of the runs, for up to %.0f ms. A stall "
                     "acts like a pause, so it can change the results.\n",

@@ -358,15 +358,25 @@ static uint64_t default_duration(const struct run_script *s)
     return (uint64_t)(last + fmax(SETTLING_MS * 1e6, SETTLING_TIMEOUTS * timeout));
 }
 
+/* Returns whether a `var:` line has the same name as this item. */
+static bool is_declared(const struct run_script *s, const struct run_script_item *item)
+{
+    for (const struct run_script_item *other = s->items; other < s->items + s->n_items; other++)
+        if (other->kind == ITEM_VARIABLE && other->line &&
+            strncmp(other->text, item->text, strcspn(item->text, "=") + 1) == 0)
+            return true;
+    return false;
+}
+
 static bool apply_flags(struct parser *p, const struct run_script_flags *flags)
 {
     struct run_script *s = p->script;
     for (struct run_script_item *item = s->items; item < s->items + p->n_flag_items; item++) {
+        if (item->kind == ITEM_VARIED)
+            item->kind = item->used || is_declared(s, item) ? ITEM_VARIABLE : ITEM_SETTING;
         if (item->kind == ITEM_VARIABLE && !item->used)
             return refuse(p, "%s does not use the variable $%.*s", s->path,
                           (int)strcspn(item->text, "="), item->text);
-        if (item->kind == ITEM_VARIED)
-            item->kind = item->used ? ITEM_VARIABLE : ITEM_SETTING;
     }
     sort_stable(s->items, s->n_items, sizeof *s->items, flags_last, NULL);
     if (flags->protocol) {
@@ -403,11 +413,11 @@ bool run_script_parse(struct run_script *script, const char *path, struct bytes 
         script->duration_ns = default_duration(script);
     const struct run_script_step *last =
         script->n_steps ? &script->steps[script->n_steps - 1] : NULL;
-    /* A flag may cut a script short on purpose, but a header that does so is an oversight. */
-    if (!last || last->ns <= script->duration_ns || flags->duration_ns)
+    if (!last || last->ns <= script->duration_ns)
         return true;
     p.line = last->line;
-    return refuse(&p, "this command comes after the end of the run; raise the duration");
+    return refuse(&p, "this command comes after the end of the run; remove it, or raise %s",
+                  flags->duration_ns ? "--for" : "the duration");
 }
 
 void run_script_free(struct run_script *script)

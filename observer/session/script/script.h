@@ -19,7 +19,7 @@ enum run_script_item_kind {
     ITEM_SETTING,
     ITEM_BUG,
     ITEM_VARIABLE,
-    ITEM_VARIED, /* A variable if the script uses its name, and otherwise a setting. */
+    ITEM_VARIED, /* A variable if the script has one of that name, and otherwise a setting. */
 };
 
 struct run_script_item {

@@ -27,6 +27,7 @@ static bool arg_is(const struct taking *t, int arg, const char *word)
 struct single_detector {
     struct detector base;
     const struct taking *taking;
+    bool *is_run; /* Set if any node runs the heartbeat protocol, which has these detectors. */
 };
 
 static Heartbeat__Opinion *unpack_opinion(const struct taking *t, const struct entry *e)
@@ -40,7 +41,9 @@ static Heartbeat__Opinion *unpack_opinion(const struct taking *t, const struct e
 static void read_opinion(struct suspicions *m, const struct entry *e, const Orrery__Start *start,
                          const Orrery__Instance *instance)
 {
-    const struct taking *t = ((const struct single_detector *)m->override)->taking;
+    const struct single_detector *single = (const struct single_detector *)m->override;
+    const struct taking *t = single->taking;
+    *single->is_run |= strcmp(instance->protocol, "heartbeat") == 0;
     Heartbeat__Opinion *o = unpack_opinion(t, e);
     if (o && (unsigned)o->detector <= HEARTBEAT__DETECTOR__LINK &&
         arg_is(t, ARG_DETECTOR, detectors[o->detector]))
@@ -51,16 +54,19 @@ static void read_opinion(struct suspicions *m, const struct entry *e, const Orre
 }
 
 /* Reads the run, and passes the model and the chosen stage to `measure`. */
-static void measure_with(struct taking *t, bool prefers_verdict,
+static void measure_with(struct taking *t,
                          void (*measure)(struct taking *t, const struct suspicions *m,
                                          enum detection_stage stage))
 {
-    const struct single_detector single = {{read_opinion, UNTIL_SUSPECTED}, t};
+    bool is_run = false;
+    const struct single_detector single = {{read_opinion, UNTIL_SUSPECTED}, t, &is_run};
     struct suspicions *m = suspicions_of_timeline(t->source->timeline, t->source->to,
                                                   t->args[ARG_DETECTOR] ? &single.base : NULL);
     if (!m->detector)
         taking_unknown(t, "no node ran a failure detector");
-    else if (t->args[ARG_STAGE] || !prefers_verdict)
+    else if (t->args[ARG_DETECTOR] && !is_run)
+        taking_unknown(t, "only the heartbeat protocol has the detector %s", t->args[ARG_DETECTOR]);
+    else if (t->args[ARG_STAGE])
         measure(t, m, arg_is(t, ARG_STAGE, "dead") ? UNTIL_DEAD : UNTIL_SUSPECTED);
     else
         measure(t, m, m->detector->verdict);
@@ -137,7 +143,9 @@ static void measure_detection(struct taking *t, const struct suspicions *m,
         if (of)
             break;
     }
-    if (crashes == 0)
+    if (crashes == 0 && of)
+        taking_unknown(t, "n%u did not crash while a running node was monitoring it", of);
+    else if (crashes == 0)
         taking_unknown(t, "there was no crash that a running node could have noticed");
     else if (crashes > 1 && !isinf(sum_ms))
         taking_is(t, sum_ms / (double)crashes, "%zu crashes were detected after %.0f ms on average",
@@ -146,7 +154,7 @@ static void measure_detection(struct taking *t, const struct suspicions *m,
 
 static void take_detection(struct taking *t)
 {
-    measure_with(t, true, measure_detection);
+    measure_with(t, measure_detection);
 }
 
 /* --- False suspicions --- */
@@ -224,12 +232,12 @@ static void measure_mistake_rate(struct taking *t, const struct suspicions *m,
 
 static void take_mistakes(struct taking *t)
 {
-    measure_with(t, false, measure_mistakes);
+    measure_with(t, measure_mistakes);
 }
 
 static void take_mistake_rate(struct taking *t)
 {
-    measure_with(t, true, measure_mistake_rate);
+    measure_with(t, measure_mistake_rate);
 }
 
 /* --- Gaps between heartbeats --- */
@@ -270,9 +278,9 @@ const struct measure heartbeat_measures[] = {
       {"stage", 'o', false, stages}},
      take_detection,
      OF_THE_SPAN,
-     "the time from a crash until the first node, the last (by=all) or a given node suspects it, "
-     "or with gossip declares it dead; without of, the mean of all crashes; without by, each node "
-     "that stayed running gives a sample"},
+     "the time from a crash until the first node detects it, or else the last node (`by=all`) or "
+     "the given one. Several crashes are averaged. In a sweep without `by`, every running node "
+     "gives a sample. The default `stage` is `suspected` for heartbeats and `dead` for gossip"},
     {"mistakes",
      "",
      {{"of", 'n', false, NULL},
@@ -281,8 +289,9 @@ const struct measure heartbeat_measures[] = {
       {"stage", 'o', false, stages}},
      take_mistakes,
      OF_THE_SPAN,
-     "the number of false suspicions, for silences that began in the span; with detector, "
-     "according to that detector even if it was not the deciding one"},
+     "the number of false suspicions, or of false declarations of death if `stage` is `dead`. A "
+     "mistake counts if its silence began in the span. `detector` may name a detector that does "
+     "not decide"},
     {"mistakes-per-minute",
      "",
      {{"of", 'n', false, NULL},
@@ -291,7 +300,7 @@ const struct measure heartbeat_measures[] = {
       {"stage", 'o', false, stages}},
      take_mistake_rate,
      OF_THE_SPAN,
-     "the rate of false suspicions, or with gossip of false declarations of death"},
+     "the same number, divided by the minutes in the span"},
     {"silence",
      "ms",
      {{"of", 'n', true, NULL}, {"by", 'n', true, NULL}},
