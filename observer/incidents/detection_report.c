@@ -50,7 +50,7 @@ static struct tally tally_notices(const struct detected_fault *crash, enum detec
         if (!notice_counts(&crash->notices[i], stage))
             continue;
         tally.able++;
-        tally.reached += isfinite(ns);
+        tally.reached += isfinite(ns) != 0;
         tally.first_ns = fmin(tally.first_ns, ns);
         tally.last_ns = isfinite(ns) ? fmax(tally.last_ns, ns) : tally.last_ns;
     }
