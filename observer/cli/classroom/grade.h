@@ -4,7 +4,6 @@
 
 #include "cli/classroom/class_list.h"
 #include "cli/labs/problem_set.h"
-#include "core/core.h"
 #include "course/assignment.h"
 #include "guide.pb-c.h"
 
@@ -13,8 +12,8 @@ enum { GRADE_REASON_MAX = 500 };
 /* What the labs say about an item that assigns completions. It is read once for the whole class. */
 struct assigned_item {
     Orrery__Checklist *completions;
-    Orrery__PlayedFigure *figures[EDITION + 1]; /* A challenge's figure in each edition, or NULL. */
-    bool is_left_out;                           /* The lab no longer has the item. */
+    Orrery__PlayedFigure **figures; /* A challenge's figure in each edition, or NULL. */
+    bool is_left_out;               /* The lab no longer has the item. */
 };
 
 struct grades {

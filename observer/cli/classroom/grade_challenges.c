@@ -62,7 +62,7 @@ static const char *refute_rules_once(struct sound_rules *sound, const char *name
 static const Orrery__PlayedFigure *figure_in_edition(struct assigned_item *item, uint32_t edition)
 {
     char lab[LAB_NAME_MAX], figure[LAB_NAME_MAX], plan[32];
-    edition = edition < EDITION ? edition : EDITION;
+    edition = edition < plan_latest_edition() ? edition : plan_latest_edition();
     chapter_split(chapter_split(item->completions->items[0]->name, lab), figure);
     (void)snprintf(plan, sizeof plan, "edition %u", edition);
     if (!item->figures[edition])

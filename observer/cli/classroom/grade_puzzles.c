@@ -3,9 +3,11 @@
  * self-reported. */
 #include "cli/classroom/grade.h"
 
+#include "base/must.h"
 #include "lab/catalog/checklist.h"
 #include "lab/file/message.h"
 #include "session/shared.h"
+#include "sim/edit/plan.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -108,6 +110,7 @@ void grade_puzzles(struct grades *g, const struct submission *s, const Orrery__N
 static struct assigned_item read_assigned_item(const Orrery__ProblemSetItem *item)
 {
     struct assigned_item assigned = {.completions = problem_set_completions(item)};
+    assigned.figures = must_alloc(plan_latest_edition() + 1, sizeof(Orrery__PlayedFigure *));
     assigned.is_left_out = assigned.completions->n_items == 0;
     /* The student may have solved it while the lab had it. */
     if (*item->puzzle && assigned.is_left_out) {
@@ -131,8 +134,10 @@ void grade_free_assigned(struct grades *g)
 {
     for (size_t i = 0; i < g->set->n_items; i++) {
         orrery__checklist__free_unpacked(g->assigned[i].completions, NULL);
-        for (uint32_t edition = 0; edition <= EDITION; edition++)
+        for (uint32_t edition = 0; g->assigned[i].figures && edition <= plan_latest_edition();
+             edition++)
             orrery__played_figure__free_unpacked(g->assigned[i].figures[edition], NULL);
+        free(g->assigned[i].figures);
     }
     free(g->assigned);
     sound_rules_free(g->sound_rules);
