@@ -8,7 +8,8 @@
     import { leader, memberList } from '../stages/raft/model';
     import type { HomeCluster } from './cluster.svelte';
     import type { Motion } from './motion';
-    import { canvasBox, trafficOf, viewBox, voteRadius } from './ring';
+    import { canvasBox, viewBox, voteRadius } from './ring';
+    import { trafficOf } from './traffic';
 
     interface Props {
         cluster: HomeCluster;

@@ -1,7 +1,6 @@
-// The geometry of the home page's cluster: where its servers, links and messages are drawn.
-import { isDead } from '../model/processes';
-import { progress, type Flight } from '../stages/raft/flights';
-import type { Raft } from '../stages/raft/model';
+// The geometry of the home page's cluster: where its servers, links and messages are drawn. The painter's worker gets a
+// copy of every module that this one imports, so none of them may need Protocol Buffers.
+import type { Flight } from '../stages/raft/flights';
 import { lineBetweenDiscs, pointBetween, type Point } from '../stages/shared/geometry';
 import { homeRun, latencyNs } from './run';
 
@@ -37,13 +36,7 @@ export interface Traffic {
     dead: number[];
 }
 
-const arrivalNs = (flight: Flight): number => (!flight.lost && flight.arrived) || flight.sent + latencyNs;
-
-/** The messages that can be seen from this instant on, and the servers that cannot receive them. */
-export const trafficOf = (s: Raft, ns: number): Traffic => ({
-    flights: s.flights.filter((flight) => ns <= arrivalNs(flight)),
-    dead: nodes.filter((node) => isDead(s.nodes[node]?.life)),
-});
+export const arrivalNs = (flight: Flight): number => (!flight.lost && flight.arrived) || flight.sent + latencyNs;
 
 /** The messages that are in flight at this instant. A message to a dead server fades on its way. */
 export function cometsAt({ flights, dead }: Traffic, ns: number): Comet[] {
@@ -51,7 +44,7 @@ export function cometsAt({ flights, dead }: Traffic, ns: number): Comet[] {
         const arrived = arrivalNs(flight);
         if (ns < flight.sent || ns > arrived) return [];
         const { from, to } = lineBetween(flight.from, flight.to);
-        const share = progress({ ...flight, arrived }, ns, latencyNs);
+        const share = (ns - flight.sent) / Math.max(1, arrived - flight.sent);
         const head = pointBetween(from, to, share);
         const tail = pointBetween(from, to, Math.max(0, share - (flight.reply ? 0.14 : 0.26)));
         const radius = flight.kind === 'vote' ? voteRadius : flight.reply ? 4 : 8;
