@@ -85,9 +85,12 @@
     }
     .chart {
         display: grid;
-        grid-template-columns: auto minmax(0, 1fr);
+        grid-template-columns: fit-content(60%) minmax(0, 1fr);
         column-gap: 8px;
         font: 400 12px/1.2 var(--cond);
+    }
+    .labels {
+        min-width: 0;
     }
     .row {
         display: flex;
@@ -97,7 +100,9 @@
         white-space: nowrap;
     }
     .row > :first-child {
+        overflow: hidden;
         margin-right: auto;
+        text-overflow: ellipsis;
     }
     b {
         color: var(--fault);
