@@ -60,7 +60,9 @@ const readResults = (rows: Element[]): string[][] =>
 it('has a link for every walkthrough, sandbox and board with an earlier revision', () => {
     const files = readdirSync(join(process.env.ORRERY_ROOT ?? '', 'labs'), { recursive: true, encoding: 'utf8' });
     const revised = files.flatMap((file) => /^(.+)\/earlier(\/.+)-\d+\.yaml$/.exec(file)?.slice(1).join('') ?? []);
+    const plans = readFileSync(join(process.env.ORRERY_ROOT ?? '', 'tests/labs/released-plans.txt'), 'utf8');
     const linked = [
+        ...(plans.match(/^[\w-]+\/[\w-]+/gm) ?? []), // An editable figure is pinned by the plans that solve it.
         ...links.chapters.map(({ name }) => (name.includes('/') ? name : `${name}/core`)),
         ...links.experiments.map(({ name }) => `${name}/sandbox`),
         ...links.puzzles.map(({ name }) => `${name}/by-hand`),

@@ -354,13 +354,15 @@ describe.runIf(site !== '')('the static site', () => {
         const [n, saved] = [await page.locator('.entry').count(), join(own.folder, 'saved')];
         expect(await unsound(page)).toEqual([]);
         await file.saveAs(`${saved}.here`);
-        const entries = n + 2; // The predictions, the walkthrough's ending, and the step at which it would resume.
+        // Only a file has the step at which the walkthrough would resume, the last item, and the last one of its kind.
+        const places = 3;
+        const entries = n + 1 + places; // The walkthrough's ending is an entry too.
         expect(own.orrery('notebook', '--add', `${saved}.here`)).toContain(`${entries} of ${entries} entries`);
         own.orrery('notebook', '--save', saved);
         const other = (await visitor()).page;
         await other.goto(`${served.address}#/notebook`);
         for (const [one, added] of [
-            [page, 1], // Only the file has the step.
+            [page, places],
             [other, entries],
         ] as const) {
             await one.locator('input[type=file]:enabled').setInputFiles(saved);
