@@ -42,7 +42,7 @@ static void a_cut_is_told_suspected_and_healed(void **state)
     assert_true(heal > suspected);
     lab_wait(l, heal, "move node=n1 of=2 to=1", NULL, 0);
     assert_int_equal(LAB_RUN(l, text, "status"), 0);
-    assert_null(strstr(text, "cut"));
+    assert_null(strstr(text, ": cut")); /* The suspicions that it caused are still listed. */
 }
 
 static void a_cut_one_way_is_one_way(void **state)
