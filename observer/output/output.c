@@ -137,7 +137,12 @@ bool output_check(const char *path, const struct file_kind *kind, char *why, siz
 {
     struct output_file o = {.path = path};
     struct stat old;
-    return inspect(&o, kind, &old, why, why_size);
+    if (!inspect(&o, kind, &old, why, why_size))
+        return false;
+    if ((old.st_mode && !S_ISREG(old.st_mode)) || named_descriptor(o.target) >= 0)
+        return true;
+    o.target[folder_length(o.target)] = 0; /* The temporary file will be made in this folder. */
+    return access(*o.target ? o.target : ".", W_OK) == 0 || report_errno(path, why, why_size);
 }
 
 /* --- writing --- */

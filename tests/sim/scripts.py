@@ -120,6 +120,12 @@ class Scripts(Case):
             with self.subTest(flags):
                 self.assertIn(sentence, self.orrery(f"sweep heartbeat --script s.txt {flags}", 2).stderr)
 
+    def test_a_missing_folder_is_refused_before_the_sweep(self):
+        self.write("1s kill n2\n")
+        for flag in ("--csv", "--svg"):
+            with self.subTest(flag):
+                self.assertIn("none/out", self.orrery(f"sweep heartbeat --script s.txt --seeds 1000000 {flag} none/out", 2).stderr)
+
     def test_a_refusal_is_reported_and_the_script_continues(self):
         self.write("1s kill n2\n2s kill n2\n3s kill n3\n")
         self.assertIn("s.txt:2: n2 is down", self.orrery("sandbox heartbeat --sim --seed 7 --script s.txt --record a.orr", 1).stderr)
