@@ -179,6 +179,7 @@ struct past *past_new(struct timeline_view *of, uint64_t now_ns, const char *rec
     orrery__forked__init(&p->forked);
     p->forked.run = must_copy(info->name);
     p->forked.recording = must_copy(recording);
+    p->forked.began_wall_ns = info->began_wall_ns;
     p->forked.at_ns = end.ns;
     p->forked.event = end.event;
     p->seed = info->seed;
@@ -506,8 +507,10 @@ void past_catch_up(struct past *p, struct timeline *fork)
 
 bool past_is_origin(const Orrery__RunInfo *run, const Orrery__RunInfo *fork)
 {
-    return fork->forked && strcmp(run->name, fork->forked->run) == 0 && run->seed == fork->seed &&
-           run->began_wall_ns <= fork->began_wall_ns;
+    const Orrery__Forked *forked = fork->forked;
+    return forked && strcmp(run->name, forked->run) == 0 && run->seed == fork->seed &&
+           (forked->began_wall_ns ? run->began_wall_ns == forked->began_wall_ns
+                                  : run->began_wall_ns <= fork->began_wall_ns);
 }
 
 struct past *past_of_recordings(struct timeline *original, struct timeline *fork)

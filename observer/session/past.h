@@ -81,7 +81,7 @@ uint64_t past_figures(const struct past *p);
 bool past_is_acceptable(const struct past *p);
 
 /* Returns whether `fork` can have been forked from `run`. Names come from seeds and are used again,
- * so a run that began after the fork is never its original. */
+ * so the original's start decides. For an older fork that lacks it, any earlier start will do. */
 bool past_is_origin(const Orrery__RunInfo *run, const Orrery__RunInfo *fork);
 /* Compares a fork's recording with the recording of its original. The result has no commands, and
  * serves only past_parted(). */

@@ -11,7 +11,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 enum { RECORDED_NODES_MAX = 4096 };
 
@@ -148,29 +147,15 @@ static struct past *compare_with(struct timeline *fork, const char *folder, cons
     return p;
 }
 
-/* A recording's first name is that of its run, followed by the date and the time. */
-static bool was_renamed(const Orrery__Recording *r)
-{
-    size_t n = strlen(r->run->name);
-    if (strncmp(r->name, r->run->name, n) != 0)
-        return true;
-    size_t date = strspn(r->name + n, "-0123456789");
-    return date < strlen("-YYYYMMDD-HHMMSS") || strcmp(r->name + n + date, ".orr") != 0;
-}
-
-/* Runs with the same seed share a name, so this takes the last one that began before the fork. */
 static struct past *compare_with_renamed(struct timeline *fork, const char *folder)
 {
     Orrery__Recordings *list = recordings_list(folder);
-    const Orrery__Recording *latest = NULL;
-    for (size_t i = 0; i < list->n_recordings; i++) {
+    struct past *p = NULL;
+    for (size_t i = 0; !p && i < list->n_recordings; i++) {
         const Orrery__Recording *r = list->recordings[i];
-        if (r->run && past_is_origin(r->run, timeline_info(fork)) &&
-            (!latest || r->run->began_wall_ns > latest->run->began_wall_ns))
-            latest = r;
+        if (r->run && past_is_origin(r->run, timeline_info(fork)))
+            p = compare_with(fork, folder, r->name);
     }
-    struct past *p =
-        latest && was_renamed(latest) ? compare_with(fork, folder, latest->name) : NULL;
     orrery__recordings__free_unpacked(list, NULL);
     return p;
 }
@@ -181,5 +166,6 @@ struct past *recorded_compare_with_original(struct timeline *t, const char *fold
     if (!forked || !*forked->recording)
         return NULL;
     struct past *p = compare_with(t, folder, forked->recording);
-    return p ? p : compare_with_renamed(t, folder);
+    /* Without the original's start, any earlier run with the same seed would match. */
+    return p || !forked->began_wall_ns ? p : compare_with_renamed(t, folder);
 }

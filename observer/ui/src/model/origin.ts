@@ -4,20 +4,19 @@ import type { Recording } from '../wire/gen/session_pb';
 import { recordings } from './library';
 import type { Session } from './session.svelte';
 
-/** A run that began after the fork is never its original. The observer has the same rule in past_is_origin(). */
-const mayBeOrigin = (run: RunInfo | undefined, fork: RunInfo): boolean =>
-    run !== undefined && run.name === fork.forked?.run && run.seed === fork.seed && run.beganWallNs <= fork.beganWallNs;
+/** An older fork lacks its original's start. The observer has the same rule in past_is_origin(). */
+function mayBeOrigin(run: RunInfo | undefined, { forked, seed, beganWallNs }: RunInfo): boolean {
+    if (!run || run.name !== forked?.run || run.seed !== seed) return false;
+    return forked.beganWallNs ? run.beganWallNs === forked.beganWallNs : run.beganWallNs <= beganWallNs;
+}
 
 /** Returns the recording of the run that began last. */
 export const latestOf = (all: readonly Recording[]): Recording | undefined =>
     [...all].sort((a, b) => Number((b.run?.beganWallNs ?? 0n) - (a.run?.beganWallNs ?? 0n)))[0];
 
-/** Finds the original's recording after it has been renamed, as compare_with_renamed() does in the observer. A file
- * that still has its first name belongs to an earlier run with the same seed. */
-export function renamedOrigin(all: readonly Recording[], fork: RunInfo): string | undefined {
-    const name = latestOf(all.filter(({ run }) => mayBeOrigin(run, fork)))?.name;
-    return name?.replace(/-\d{8}-\d{6}(-\d+)?\.orr$/, '') === fork.forked?.run ? undefined : name;
-}
+/** Finds the original's recording after it has been renamed. Only its start tells it from other runs of that seed. */
+export const renamedOrigin = (all: readonly Recording[], fork: RunInfo): string | undefined =>
+    fork.forked?.beganWallNs ? all.find(({ run }) => mayBeOrigin(run, fork))?.name : undefined;
 
 /** Opens the fork's original in `side`, as a running cluster if it still is one, and otherwise as a recording. */
 export async function openOrigin(side: Session, fork: RunInfo, running: readonly RunInfo[]): Promise<boolean> {
